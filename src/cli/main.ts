@@ -1,6 +1,6 @@
 /**
- * The entry of `mandate`. Commands that run until they are stopped catch signals before anything heavy is imported, so
- * that they also end in order while they start.
+ * The entry point of `mandate`. Long-running commands install their signal handlers before any heavy import, so that
+ * they also stop gracefully during startup.
  */
 import { printable } from '../input/control-characters.ts'
 import { exitCodeOfSignal } from './terminal/exit-codes.ts'
@@ -12,7 +12,7 @@ import { SignalInbox } from './terminal/signals.ts'
 import { printInBackground, replaceProcessStreams } from './terminal/streams.ts'
 import { stopCatching, untilStopped } from './terminal/until-stopped.ts'
 
-// The first process of a container gets only the signals that it catches.
+// PID 1 in a container receives only the signals for which it has a handler.
 for (const signal of isFirstProcess() ? (['SIGTERM', 'SIGINT'] as const) : []) {
   process.on(signal, () => {
     if (process.listenerCount(signal) === 1) process.exit(exitCodeOfSignal(signal))
@@ -31,7 +31,7 @@ if (isServer) {
   printInBackground()
 }
 
-// A defect must not look like the exit code of the wrapped command. The guard ends that command.
+// A crash of Mandate must not be mistaken for the wrapped command's exit code. The guard kills that command.
 process.on('uncaughtException', (error: unknown) => {
   const lines = (error instanceof Error && error.stack !== undefined ? error.stack : readable(error)).split(
     '\n',
@@ -44,8 +44,8 @@ process.on('uncaughtException', (error: unknown) => {
 void import('./program.ts')
   .then(({ main }) => main(args, inbox))
   .then(async (code) => {
-    // Node does not exit while a write waits for a full pipe.
+    // Node.js cannot exit while a write is blocked on a full pipe, so let signals end the process.
     if (isServer && !(await flushLogs())) stopCatching()
-    // A backend that does not close must not keep this process.
+    // Exit explicitly, so that a backend that fails to close cannot keep the process alive.
     process.exit(code)
   })

@@ -22,12 +22,12 @@ import { printError, tell, writeFully } from './terminal/streams.ts'
 import { commonSettings } from './config/common-settings.ts'
 import { keySettings } from './commands/tool-settings.ts'
 
-/** Runs one command line, prints its error if there is one, and gives the exit code. */
+/** Runs one command line, prints its error if there is one, and returns the exit code. */
 export async function main(args: readonly string[], inbox: SignalInbox | undefined): Promise<number> {
   try {
     return await dispatch(args, inbox)
   } catch (thrown) {
-    // Help and version are thrown as well, after they were printed.
+    // Commander also throws after it has printed the help or the version.
     if (thrown instanceof CommanderError && thrown.exitCode === 0) return exitCode.done
     if (thrown instanceof CommanderError && thrown.code === 'commander.help') return exitCode.usage
     const error = thrown instanceof CommanderError ? usageError(thrown) : thrown
@@ -46,7 +46,7 @@ export async function main(args: readonly string[], inbox: SignalInbox | undefin
 }
 
 function usageError({ message }: CommanderError): UsageError {
-  // The value of a misspelt flag may be a secret of any form.
+  // Remove the value of a misspelt flag, because it may be a secret.
   const text = message
     .replace(/^error: /, '')
     .replace(/^(unknown option '[^=']*)=.*'/s, "$1'")
@@ -112,10 +112,13 @@ function currentFolder(): string {
 
 const allFlags = commands.flatMap(({ settings }) => settings.map(({ flag }) => flag))
 
-/** Commands that work on one cluster share their environment. `MANDATE_TIMING` of `simulate` is no setting for them. */
+/**
+ * Returns the variables that need no warning. Commands that work on a cluster share one environment, so they accept
+ * each other's variables, but not those of tools such as `simulate`.
+ */
 function variablesOf(spec: CommandSpec): readonly string[] {
   const related = commands.filter((each) => each === spec || each.settings.includes(commonSettings.config))
-  // The variable of `mandate key` has a warning of its own.
+  // `mandate key`'s variable gets its own warning, from `unusedSecretFile`.
   const known: readonly Setting[] = [...related.flatMap(({ settings }) => settings), keySettings.secretFile]
   return [...new Set(known.flatMap(({ flag, variable = variableOf(flag) }) => variable ?? []))]
 }
@@ -125,7 +128,7 @@ function takesValue(name: string, flags = allFlags): boolean {
   return flags.some((flag) => flagName(flag) === name && flag.includes(' <'))
 }
 
-/** A shell drops an empty variable without quotes, so `--id $ID --json` has the id `--json`. */
+/** A shell drops an unquoted empty variable, so in `--id $ID --json` the id would become `--json`. */
 function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly string[] {
   const flags = spec.settings.map(({ flag }) => flag)
   return args.flatMap((name, index) => {
@@ -136,7 +139,7 @@ function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly st
   })
 }
 
-/** The last flag wins. Users expect these two to add up, as they do in other programs. */
+/** Only the last occurrence of a flag counts, but users expect these two to accumulate as in other programs. */
 function repeatedFlags(args: readonly string[]): readonly string[] {
   return ['--config', '--health']
     .filter((name) => args.filter((word) => word.split('=')[0] === name).length > 1)
@@ -166,7 +169,7 @@ function build(act: Act): Command {
 
 function addCommand(program: Command, spec: CommandSpec, act: Act): void {
   const [first = '', second = ''] = spec.usage.split(' ')
-  // `config print` is a command in a command. Operands are in brackets.
+  // A second word without brackets is a subcommand, as in `config print`.
   const isNested = /^\w/.test(second)
   const parent = isNested ? program.command(first).description('inspect the configuration') : program
   const command = parent

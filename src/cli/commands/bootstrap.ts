@@ -1,4 +1,7 @@
-/** `mandate bootstrap`: founds a cluster with the replicas that run, although an address may be silent. */
+/**
+ * `mandate bootstrap`: bootstraps a cluster from the running replicas, even if some discovered addresses do not
+ * respond.
+ */
 import { noReplicaAnswers } from '../../backends/raft/view-without-cluster.ts'
 import { setTimeout as pause } from 'node:timers/promises'
 import { askReplicas, orderReplica } from '../../cluster/discovery/ask-replica.ts'
@@ -21,9 +24,9 @@ const PAUSE_MS = 500
 
 interface Result {
   readonly founded: boolean
-  /** The voters of the cluster that runs. Null: none does. */
+  /** The voters of the running cluster, or null if there is no cluster. */
   readonly members: readonly string[] | null
-  /** Why no cluster was founded. */
+  /** Why no cluster was bootstrapped. */
   readonly problem: string | null
 }
 
@@ -77,7 +80,7 @@ export async function found(
       `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number. Then run \`mandate bootstrap\` if they wait for it`,
     )
   await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
-  // A new cluster begins only when the leases of an earlier one are over.
+  // A new cluster starts only after the leases of any earlier cluster have expired.
   let waitMs = 0
   let seen = replicas
   for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {

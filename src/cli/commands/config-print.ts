@@ -17,7 +17,7 @@ import { printableUrl } from '../../input/database-url.ts'
 import type { Source } from '../config/read-settings.ts'
 
 interface Row {
-  /** Its place in a configuration file. */
+  /** The setting's path in a configuration file. */
   readonly key: string
   readonly value: string | null
   readonly source: Source | 'derived'
@@ -67,7 +67,7 @@ function settingRow<Key extends SettingKey>(key: Key, resolved: Resolved): Row {
   return { key: setting.path, value: shown, source }
 }
 
-/** The consequences of the settings for the timing of the backend. */
+/** Returns the backend's timing figures that follow from the settings. */
 function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backend) ?? 0): Row[] {
   return Object.entries(leaseTimes(backend, leaseMs).figures).map(([name, value]) => ({
     key: `timing.${name}`,
@@ -76,7 +76,7 @@ function figureRows(backend: BackendDescription, leaseMs = defaultLeaseMs(backen
   }))
 }
 
-/** One row for each value of the description. A list of plain values is one value. */
+/** Returns one row for each value in the description. A list of plain values takes a single row. */
 function backendRows(value: unknown, source: Source, key = 'backend'): Row[] {
   // In the options of a module, `pfx` and each name that ends in `key` may hold a secret.
   if (isSecretName(key.split('.').at(-1) ?? '') || /^backend\.options\..*(key|pfx)$/i.test(key))
@@ -96,7 +96,7 @@ function isObject(value: unknown): boolean {
 function show(key: string, values: readonly unknown[]): string {
   if (key.endsWith('Ms')) return values.map((ms) => formatDuration(Number(ms))).join('-')
   if (!key.startsWith('backend.options.')) return hideSecrets(values.join(','))
-  // YAML also splits a list at a comma within a password, so an entry belongs to the URL before it.
+  // YAML also splits a list at a comma inside a password, so an entry without a scheme is part of the preceding URL.
   const texts = values
     .map(String)
     .join(',')

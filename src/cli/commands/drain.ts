@@ -1,6 +1,6 @@
 /**
- * `mandate drain` and `mandate undrain`: no candidate of this machine leads in between. The candidates look for a folder
- * (`system/drain-folder.ts`), so this works with every backend, and for processes that start later.
+ * `mandate drain` stops all candidates on this machine from leading until `mandate undrain`. Candidates poll for a
+ * marker directory (`system/drain-folder.ts`), so this works with every backend and for processes that start later.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { MandateError } from '../../errors.ts'
@@ -109,7 +109,7 @@ function withRights<T>(folder: string, action: () => T): T {
   }
 }
 
-/** Gives what still leads when the time is over, or what ended the command before. */
+/** Waits until nothing leads. Returns the leaderships that remain at the time limit, or what interrupted the wait. */
 async function untilNothingLeads(
   folder: string,
   waitMs: number,
@@ -121,7 +121,7 @@ async function untilNothingLeads(
     if (!isMachineDrained(folder)) return 'undrained'
     left = stillLed(folder, left)
     const passedMs = performance.now() - startMs
-    // A process that has not looked for the drain yet may still lead until then.
+    // A process that has not noticed the drain yet may still lead, so wait for at least `NOTICE_MS`.
     if (left.length === 0 && passedMs > NOTICE_MS) return left
     if (left.length > 0 && passedMs > waitMs) return left
     await pause(PAUSE_MS)

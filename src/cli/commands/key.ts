@@ -1,4 +1,4 @@
-/** `mandate key ROLE`: a key for a process that is not a peer, made of the secret of the cluster. */
+/** `mandate key ROLE`: derives a client's key from the cluster's secret. */
 import { resolve } from 'node:path'
 import { limitedKey } from '../../cluster/tcp/credentials.ts'
 import { MandateError } from '../../errors.ts'

@@ -34,7 +34,7 @@ it.each([
     ['d takes the place of c as soon as it runs. To undo this: mandate members replace d c=h3:7401'],
   ],
   [{ add: { d: 'h4:7401' }, remove: [] }, []],
-])('says what %j has done', (change, lines) => {
+])('describes the outcome of %j', (change, lines) => {
   expect(outcomeOf(change, { a: 'h1:7401', b: 'h2:7401', c: 'h3:7401' })).toEqual(lines)
 })
 
@@ -44,7 +44,7 @@ it('a voter that is being replaced still counts as a member', () => {
   expect(line).toContain('d takes the place of c')
 })
 
-it('says how to take back a new address of a voter', () => {
+it("explains how to undo a change of a voter's address", () => {
   const before = { a: 'a:1', b: 'b:1', d: 'd:1' }
   expect(outcomeOf({ add: { d: 'e:1' } }, before).join()).toContain('mandate members add d=d:1')
   expect(outcomeOf({ add: { d: 'd:1' } }, before)).toEqual([])
@@ -67,7 +67,7 @@ it('refuses two addresses for one id', async () => {
 })
 
 it.each(['c=127.0.0.1:7403', 'c@127.0.0.1:7403', '127.0.0.1:7403', 'c,d'])(
-  'refuses to remove %s, which is no id',
+  'refuses to remove %s, which is not an id',
   async (peer) => {
     await expect(members({ operands: ['remove', peer] } as never)).rejects.toThrow('by its id alone')
   },

@@ -1,4 +1,4 @@
-/** `mandate members`: which peers vote, and how to change that. */
+/** `mandate members`: lists or changes the peers that vote. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
 import { missingQuorum, TWO_PEERS } from '../../backends/embedded/missing-quorum.ts'
@@ -20,7 +20,7 @@ import { print, printJson, tell } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { operatorSettings } from '../operator/settings.ts'
 
-/** `leaving` votes until another peer has taken its place, and `awaited` is to vote once it runs. */
+/** A `leaving` peer votes until its replacement has joined. An `awaited` peer will vote once it has started. */
 type Role = 'voter' | 'leaving' | 'learner' | 'awaited' | 'client'
 
 interface MemberReport {
@@ -54,7 +54,7 @@ export async function members(context: CommandContext): Promise<number> {
   }
 }
 
-/** Undefined: the user only looks. @throws a UsageError */
+/** Returns undefined if the user only wants the list. @throws a UsageError */
 function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> | undefined {
   switch (name) {
     case undefined:
@@ -76,7 +76,10 @@ function changeOf([name, ...peers]: readonly string[]): Required<MembersChange> 
   }
 }
 
-/** An unknown id counts as removed before, so a peer with its address would stay a member. */
+/**
+ * Rejects anything but a plain id. Otherwise `c=host:port` would count as an unknown peer that is already removed, and
+ * `c` would stay a member.
+ */
 function idOf(peer: string): string {
   if (isPeerId(peer)) return peer
   throw new UsageError(
@@ -101,7 +104,7 @@ function addressesOf(peers: readonly string[]): Readonly<Record<string, string>>
   return Object.fromEntries(addresses)
 }
 
-/** False: it was not decided in time. */
+/** Returns false if the change was not committed in time. */
 async function isDone(
   backend: EmbeddedBackend<Guarantee>,
   change: MembersChange,
@@ -118,7 +121,10 @@ async function isDone(
   }
 }
 
-/** `before`: the voters that were wanted until the change. `voters` also has those that are being replaced. */
+/**
+ * Describes what a change has done. `before` holds the wanted voters before the change, and `voters` also includes
+ * those that are being replaced.
+ */
 export function outcomeOf(
   { add = {}, remove = [] }: MembersChange,
   before: Readonly<Record<string, string>>,
@@ -147,7 +153,7 @@ export function outcomeOf(
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines
 }
 
-/** What to do when a change takes too long. */
+/** Returns advice for a change that has timed out. */
 function nextStep(view: ClusterView): string {
   const problem = missingQuorum(view, true)
   const hasOtherList = view.silent.some(({ kind }) => kind === 'other-peer-list')
@@ -172,13 +178,13 @@ function canChange(backend: Backend<Guarantee>): backend is RaftBackend {
 
 function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: boolean): number {
   const best = bestView(view)
-  // Engines with fixed members, and older peers, do not list them.
+  // Engines with fixed membership and older peers do not report their members.
   const listed = view.noCluster === undefined ? Object.keys(backend.peers) : []
   const known = best?.members ?? { wanted: backend.peers, voters: listed, learners: [] }
   const wanted = Object.keys(known.wanted).length
   const peers = reportsOf(backend, view, known)
   const quorum = best?.quorum === true
-  // Only an answer shows that the peers have this id.
+  // The id is shown only if a peer has answered, which confirms that the peers use it.
   const clusterId =
     best !== undefined && canChange(backend) && backend.clusterId.includes('~') ? backend.clusterId : null
   if (isJson) {

@@ -21,7 +21,7 @@ interface Line {
   readonly reason: string | null
 }
 
-/** A script waits for the first line, so that says `unknown` if no answer comes. */
+/** Scripts wait for the first line, so it reports `unknown` if there is no answer within this time. */
 const firstLineAfterMs = 2000
 
 export async function observe(context: CommandContext): Promise<number> {
@@ -34,7 +34,7 @@ export async function observe(context: CommandContext): Promise<number> {
   const tell = (type: Line['type'], leader: LeaderJson | null, reason: string | null): void => {
     told = true
     const line: Line = { at: Date.now(), type, election: name, leader, reason }
-    // NDJSON, or lines for people on a terminal without --json.
+    // The output is NDJSON, unless it goes to a terminal and --json is not set.
     const pretty = !wantsJson(context) && isatty(1)
     const result = pretty ? print(printable(sentence(line))) : printJson('observe', version, line)
     if (result === 'closed') stop.abort()
@@ -57,7 +57,7 @@ export async function observe(context: CommandContext): Promise<number> {
   return exitCode.done
 }
 
-/** Ends the command in order, also when its output is closed. */
+/** Stops the command gracefully on a signal, including the SIGPIPE of a closed output. */
 function stopper(): AbortController {
   const controller = new AbortController()
   for (const signal of withoutIgnored(['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGPIPE']))

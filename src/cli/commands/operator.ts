@@ -1,5 +1,5 @@
 /**
- * `mandate resign NAME` and `mandate transfer NAME --to ID`: ask the leader to give up. It stops its work first, and
+ * `mandate resign NAME` and `mandate transfer NAME --to ID`: ask the leader to step down. It stops its work first, and
  * then releases the election, as its own `resign()` or `transfer()` would.
  */
 import type { CommandAction, CommandContext } from '../config/command.ts'

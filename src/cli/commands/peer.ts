@@ -58,7 +58,7 @@ export async function peer(context: CommandContext): Promise<number> {
       if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
       else print(readyLine(identity, server?.url))
     } catch (error) {
-      // A full disk for logs must not cost a vote.
+      // A full disk for the log output must not take a voter out of the cluster.
       tell(readable(error))
     }
     const watch = hasStatus(backend)
@@ -69,7 +69,8 @@ export async function peer(context: CommandContext): Promise<number> {
         })
       : undefined
     watch?.start()
-    // Without its peer this process has no vote. Its supervisor can start it again, once there is room on the disk.
+    // If the peer has stopped, this process is useless. It exits, so that its supervisor can restart it once the disk
+    // has room.
     await Promise.race([stopped, aborted(failure.signal)])
     health.stop()
     watch?.stop()

@@ -19,7 +19,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.svg': 'image/svg+xml',
 }
 
-/** The page asks no other host, runs no other script, and is shown in no other page. */
+/** The page may not contact other hosts, load foreign scripts or be embedded in another page. */
 const headers = {
   'content-security-policy':
     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'",
@@ -48,7 +48,10 @@ export async function playground(context: CommandContext): Promise<number> {
 
 const notFound: Answer = { status: 404, contentType: 'text/plain', body: 'not found\n' }
 
-/** By path. The files are small, so all are read at the start. @throws UNSUPPORTED if the page was not built */
+/**
+ * Maps each path to its response. The files are small, so all are read at startup.
+ * @throws UNSUPPORTED if the page was not built
+ */
 function pageAnswers(): ReadonlyMap<string, Answer> {
   try {
     const answers = [...readPageFiles()].map(([name, body]): [string, Answer] => [

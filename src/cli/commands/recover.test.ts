@@ -6,14 +6,14 @@ const first = { a: 'a:1', b: 'b:1', c: 'c:1' }
 const { option: cluster } = clusterIdOf('billing', { engine: [], peers: first, tokenBase: 0n })
 const grown = { type: 'raft', cluster, peers: { ...first, d: 'd:1', e: 'e:1' } } as const
 
-it('only the first peers of a cluster that has grown count for a new one', () => {
+it('only the initial peers of a grown cluster count towards bootstrapping a new one', () => {
   expect(tooFewLeft(grown, ['b', 'c', 'e'])).toMatch(
     /start b or c with .* of a, b, c runs\. Then run this again$/,
   )
   expect(tooFewLeft(grown, ['c', 'd', 'e'])).toBe('')
 })
 
-it('advises adding a first peer that the list lacks', () => {
+it('advises adding an initial peer that is missing from the list', () => {
   const replaced = { ...grown, peers: { a: 'a:1', b: 'b:1', d: 'd:1' } }
   expect(tooFewLeft(replaced, ['b', 'd'])).toMatch(/lacks a peer with which the cluster began.*add it/)
 })

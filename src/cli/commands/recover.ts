@@ -1,4 +1,4 @@
-/** `mandate recover`: the voters that are left give up those that never return, and begin anew. */
+/** `mandate recover`: makes the surviving voters abandon the lost ones and bootstrap a new cluster. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { orderReplica } from '../../cluster/discovery/ask-replica.ts'
@@ -20,7 +20,7 @@ import { printJson, tell } from '../terminal/streams.ts'
 import { isBlank } from '../../cluster/wire/peer-problem.ts'
 import { recoverSettings } from '../operator/settings.ts'
 
-/** Until the voters have left their cluster, and the leases that they knew are over. */
+/** Long enough for the voters to leave their cluster, and for the leases that they know of to expire. */
 const LIMIT_MS = 15_000
 const PAUSE_MS = 500
 
@@ -65,7 +65,7 @@ async function recoverWith(
     const unseen = description.discover === undefined ? '' : ', nor any other replica that does not answer'
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
     const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
-    // A peer that refuses this process, or has no data, still runs.
+    // Show why each peer counts as lost, because one that refuses this process or has no data is still running.
     for (const outage of outages(silent)) tell(outage)
     if (!isConfirmed && lostMajority !== undefined) tell(lostMajority)
     if (!isConfirmed)
@@ -88,10 +88,10 @@ async function recoverWith(
       if (description.discover !== undefined) {
         const result = await found(context, () => undefined)
         if (result.founded) return end(true, founded, exitCode.done)
-        // They may have bootstrapped it by themselves.
+        // The replicas may have bootstrapped the new cluster by themselves.
         if (result.replicas.some(({ replica }) => replica.hasLeader === true))
           return end(true, founded, exitCode.done)
-        // Replicas without a vote wait for the lost voters too.
+        // Non-voting replicas are waiting for the lost voters too, so they get the same order.
         await Promise.all(result.replicas.map(({ address }) => orderReplica(address, asking)))
         if (isLast) return end(true, `${loss}. ${result.problem}`)
         continue
@@ -103,7 +103,8 @@ async function recoverWith(
       }
       const next = `The others will start a new cluster once a majority of the initial peers runs: see \`mandate status\``
       if (isLast) return end(true, `${loss}. ${next}${more}`, exitCode.done)
-      // Peers without data waited for a member until now. Those of a new cluster must not leave it.
+      // Peers without data were waiting for a member until now. Members of the new cluster must not be told to leave
+      // it.
       if (description.type === 'raft')
         await giveUp(view.answers.flatMap(({ peer, members }) => (members === undefined ? peer : [])))
     }
@@ -112,7 +113,9 @@ async function recoverWith(
   }
 }
 
-/** A peer that was given up may run already, and its new folder must stay. */
+/**
+ * Says what to do about abandoned peers. Those that have already restarted are skipped, so that their new data is kept.
+ */
 function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemove: boolean): void {
   const absent = silent
     .filter(({ peer, kind }) => lost.includes(peer) && !isBlank(kind))
@@ -124,7 +127,10 @@ function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemov
   )
 }
 
-/** A member waits for its voters, and a peer without data for its whole list. Undefined: this command lists them all. */
+/**
+ * Adds the peers that the cluster waits for but this command's list lacks, or returns undefined if there are none. A
+ * member waits for its voters, and a peer without data waits for its whole list.
+ */
 function withAwaitedPeers(
   description: EmbeddedDescription,
   answers: ClusterView['answers'],
@@ -139,7 +145,10 @@ function withAwaitedPeers(
   return { ...description, peers, cluster: idOf(description).option }
 }
 
-/** A majority of the first peers founds the next cluster. Empty: enough are left. */
+/**
+ * A new cluster needs a majority of the initial peers. Returns advice if too few are left, and otherwise an empty
+ * string.
+ */
 export function tooFewLeft(description: Listed, lost: readonly string[]): string {
   const listed = Object.keys(description.peers)
   const first = idOf(description).firstAmong(listed)
@@ -150,7 +159,7 @@ export function tooFewLeft(description: Listed, lost: readonly string[]): string
     )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''
-  // With a longer list, a peer without data waits for all peers until it is told to give them up.
+  // If the list has grown, a peer without data waits for all peers until it is told to abandon them.
   const again = first.length < listed.length ? ` of ${first.join(', ')} runs. Then run this again` : ' runs'
   return `. Too few are left to bootstrap: start ${missing.join(' or ')} with an empty directory, until a majority${again}`
 }

@@ -4,8 +4,8 @@ import { describeUrl, backendKind } from '../../url/kinds.ts'
 import { isRecord } from '../../input/values.ts'
 
 /**
- * Names the keys of `backend` that do not do what they seem to, as when a template lacks a variable.
- * They keep their effect, because running replicas depend on it: another prefix would be another election.
+ * Warns about keys of `backend` that do not do what they seem to, for example because a template variable was empty.
+ * The keys keep their effect, because running replicas depend on it: a different prefix would be a different election.
  */
 export function backendWarnings(backend: unknown, read: BackendDescription | undefined): readonly string[] {
   if (!isRecord(backend) || read === undefined) return []
@@ -13,7 +13,7 @@ export function backendWarnings(backend: unknown, read: BackendDescription | und
   if (typeof url === 'string' && databaseObject(url) !== undefined) return replacedKeys(backend, url, read)
   const usesTls = 'tls' in read || (typeof address === 'string' && address.includes('https://'))
   const namesTls = Object.keys(backend).some((key) => /^tls(\.|$)/.test(key))
-  // Any other value is a valid `false`, or is refused.
+  // Any other value is either a valid `false` or has already been rejected.
   const isEmpty = backend['tls'] === undefined || backend['tls'] === null || isRecord(backend['tls'])
   return backendKind(read)?.takesTls === true && namesTls && isEmpty && !usesTls
     ? [

@@ -5,31 +5,31 @@ import type { Setting } from './setting.ts'
 
 export interface CommandContext {
   readonly flags: Flags
-  /** Positional arguments. Their number was checked. */
+  /** The positional arguments. Commander has already checked their number. */
   readonly operands: readonly string[]
   /** The words after `--`, for `run`. */
   readonly wrapped: readonly string[]
-  /** The values of our variables have no blanks or line breaks around them. */
+  /** The environment, with whitespace trimmed from the values of Mandate's variables. */
   readonly env: Environment
   readonly cwd: string
   /** Warnings about variables, for commands with a log of their own. */
   readonly warnings?: readonly string[]
   /** Adds a warning after the command has started, such as one about its configuration file. */
   readonly warn?: (warning: string) => void
-  /** For `run`: has caught signals since the start of the process. */
+  /** Only for `run`. It holds the signals that have arrived since the process started. */
   readonly inbox: SignalInbox | undefined
 }
 
-/** Gives the exit code. */
+/** Resolves with the exit code. */
 export type CommandAction = (context: CommandContext) => Promise<number>
 
 export interface CommandSpec {
-  /** As commander writes it, with operands: `observe <name>`. */
+  /** The name and operands in commander's syntax, such as `observe <name>`. */
   readonly usage: string
   readonly summary: string
-  /** Its first operand is the name of an election. */
+  /** Whether the first operand is the name of an election. */
   readonly takesElection?: true
-  /** It runs a candidate, and writes warnings to a log of its own, which may be JSON. */
+  /** Whether the command runs a candidate. Such a command writes warnings to its own log, which may be JSON. */
   readonly campaigns?: true
   readonly settings: readonly Setting[]
   readonly examples: readonly string[]

@@ -1,4 +1,4 @@
-/** The configuration file: YAML or JSON, at the path that `--config` or `MANDATE_CONFIG` names. Paths in it count from the file. */
+/** Reads the YAML or JSON file that `--config` or `MANDATE_CONFIG` names. Paths in it are relative to the file. */
 import { dirname, resolve } from 'node:path'
 import type { BackendDescription } from '../../url/description.ts'
 import { unknownName } from '../../errors/nearest-name.ts'
@@ -18,7 +18,7 @@ export interface ConfigFile {
 
 const known = ['version', 'backend', ...settingKeys.map((key) => settings[key].path)]
 
-/** Reads and checks a file. Problems are added with its name. */
+/** Reads and validates a file. Each problem is added to `problems`, prefixed with the file's path. */
 export async function readConfigFile(path: string, cwd: string, problems: string[]): Promise<ConfigFile> {
   const absolute = resolve(cwd, path)
   const found: string[] = []
@@ -46,7 +46,7 @@ export async function readConfigFile(path: string, cwd: string, problems: string
   }
 }
 
-/** Values by their place, such as `run.grace`. */
+/** Maps dotted paths, such as `run.grace`, to their values. */
 function flatten(content: Record<string, unknown>, problems: string[]): ReadonlyMap<string, unknown> {
   const flat = new Map<string, unknown>()
   for (const [name, value] of Object.entries(content)) {
@@ -54,7 +54,7 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
     if (!isSection) flat.set(name, value)
     else if (isRecord(value))
       for (const [inner, each] of Object.entries(value)) flat.set(`${name}.${inner}`, each)
-    // The command may hold a password.
+    // The value is not quoted in the message, because a health command may contain a password.
     else if (name === 'health' && typeof value === 'string')
       problems.push('health is a string where a map is expected: write it under health.command')
     else if (value !== null) problems.push(`${name} is ${describe(value)} where a map is expected`)
@@ -67,14 +67,14 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
       .filter((place) => place.startsWith(section))
       .map((place) => place.slice(section.length))
     const names = new Set(others.map((place) => place.replace(/\..*/, '')))
-    // Without a blank after the colon, the value is a part of the key, and it may be a secret.
+    // If the space after the colon is missing, the value becomes part of the key, and it may be a secret.
     const shown = name.replace(/([:=]).+/s, '$1…')
     problems.push(unknownName('key', shown.slice(section.length), [...names], section))
   }
   return flat
 }
 
-/** `written`: how the file spells the value. An id that looks like a number must stay as it is. */
+/** `written` is the value as spelled in the file, which keeps an id that looks like a number unchanged. */
 function parseSetting(key: SettingKey, value: unknown, written: string | undefined) {
   const setting = settings[key]
   if (setting.parseFileValue !== undefined) return setting.parseFileValue(value)

@@ -8,11 +8,11 @@ import { readFileOrPipe } from '../../system/files/stat-workaround.ts'
 
 export interface Structured {
   readonly content: Record<string, unknown>
-  /** How the file spells a value, such as `007` where the parser gives 7. */
+  /** Returns a value as spelled in the file, such as `007` where the parser returns 7. */
   written(path: readonly string[]): string | undefined
 }
 
-/** Problems are added to the list. They quote nothing of the file, which may hold secrets. */
+/** Adds any problems to `problems`. They never quote the file, which may contain secrets. */
 export async function readStructured(path: string, problems: string[]): Promise<Structured> {
   const nothing: Structured = { content: {}, written: () => undefined }
   const extension = extname(path).toLowerCase()
@@ -26,17 +26,17 @@ export async function readStructured(path: string, problems: string[]): Promise<
     const json = extension === '.json' ? fromJson(text) : undefined
     const { isScalar, parseDocument, visit } = await import('yaml')
     const document: Document = parseDocument(oneDocument(text), { logLevel: 'error' })
-    // A key may be an id that looks like a number.
+    // Keep keys as they are spelled, because a key may be an id that looks like a number.
     visit(document, {
       Pair: (_, { key, value }) => {
         if (!isScalar(key)) return
         key.value = key.source ?? key.value
-        // In `{password: a,b}` the key `b` is the rest of a secret.
+        // YAML reads `{password: a,b}` as two keys, so the key `b` would be the rest of a secret.
         const at = key.range?.[0] ?? 0
         if (value === null && /:[^\n,{}[\]]+, *$/.test(text.slice(0, at)))
           throw new Error(`a value with a comma needs quotes, see line ${lineAt(text, at)}`)
       },
-      // YAML drops such a tag, so `! test -e file` would mean the opposite.
+      // YAML treats a leading `!` as a tag and drops it, which would invert a command such as `! test -e file`.
       Scalar: (_, { tag, range }) => {
         if (tag?.startsWith('!') === true)
           throw new Error(
@@ -46,7 +46,7 @@ export async function readStructured(path: string, problems: string[]): Promise<
     })
     const twice = document.errors.find(({ code }) => code === 'DUPLICATE_KEY')
     if (twice !== undefined) throw new Error(yamlProblem(twice))
-    // JSON is YAML as well, so this document knows how the values of both are spelled.
+    // JSON is valid YAML, so the YAML document provides the original spelling for both formats.
     const content: unknown = extension === '.json' ? json : fromYaml(document)
     // A file may hold nothing but comments.
     if (content === null || content === undefined) return nothing
@@ -84,14 +84,14 @@ function fromJson(text: string): unknown {
   }
 }
 
-/** Replaces the excerpt of the file in a message of JSON.parse() by the number of the line. */
+/** JSON.parse() quotes part of the file in its message. This replaces that excerpt with a line number. */
 function withoutExcerpt(message: string, text: string): string {
   const [, reason, position] = /^(.*) in JSON at position (\d+)/.exec(message) ?? []
   if (position !== undefined) return `${reason} in line ${lineAt(text, Number(position))}`
   const match = /^(.*?), (\.\.\.)?"(.*)"(?:\.\.\.)? is not valid JSON$/s.exec(message)
   if (match === null) return message
   const [, what, isCut, excerpt = ''] = match
-  // An excerpt that was cut begins ten characters before the token.
+  // A truncated excerpt begins ten characters before the unexpected token.
   return `${what} near line ${lineAt(text, text.indexOf(excerpt) + (isCut === undefined ? 0 : 10))}`
 }
 

@@ -67,7 +67,7 @@ test('all problems of flags, variables and file are reported together', async ()
   expect(message).toContain("backend: the peer 'x' has no id")
 })
 
-test('relative paths count from the file, in a URL as in an object', async () => {
+test('relative paths are resolved against the file, both in a URL and in an object', async () => {
   const byUrl = file('a.yaml', 'backend: raft://a@h:1?self=a&data=./d')
   expect((await resolve({ config: byUrl })).backend.value).toMatchObject({ dataDir: join(folder, 'd') })
   const object = { backend: { type: 'raft', self: 'a', peers: { a: 'h:1' }, dataDir: './e', timing: 'fast' } }
@@ -87,7 +87,7 @@ test('relative paths count from the file, in a URL as in an object', async () =>
   })
 })
 
-test('the object form of a backend lists its problems too', async () => {
+test('problems in the object form of a backend are listed too', async () => {
   const text = `backend:
   type: raft
   self: z
@@ -144,13 +144,13 @@ describe('a file gives the same settings however it was saved and written', () =
   })
 
   test.each(['1.10', '0x1F', '12345678901234567890', 'true', '1_000'])(
-    'the id %s stays what it is',
+    'the id %s is kept as written',
     async (id) => {
       expect((await settled('m.yaml', `candidate: { id: ${id} }`))[0]).toBe(id)
     },
   )
 
-  test('ids of peers stay what they are too', async () => {
+  test('peer ids are kept as written too', async () => {
     const text = 'backend: { type: raft, self: "007", peers: { 007: "h:1", 1.10: "h:2" } }'
     const { backend } = await resolve({ config: file('m.yaml', text) })
     expect(backend.value).toMatchObject({ self: '007', peers: { '007': 'h:1', '1.10': 'h:2' } })
@@ -175,14 +175,14 @@ test.each([
   ['m.json', '{\n  "auth": "hunter2",\n  auth: "hunter2"\n}'],
   ['m.json', '{ "auth": "hunter2" "x": 1 }'],
   ['m.json', '{ "auth": hunter2 }'],
-])('what is wrong with %s is told with its place, and without an excerpt: %j', async (name, text) => {
+])('a problem in %s is reported with its location and without an excerpt: %j', async (name, text) => {
   const message = await messageOf(resolve({ config: file(name, text) }))
   expect(message).toMatch(/line \d/)
   expect(message).not.toContain('hunter2')
 })
 
 test.each(['hunter2', '- hunter2', 'auth: *hunter2'])(
-  'a file that holds no settings is refused without a word of what it holds: %j',
+  'a file that is not a map of settings is refused without quoting it: %j',
   async (text) => {
     const message = await messageOf(resolve({ config: file('m.yaml', text) }))
     expect(message).toMatch(/a single value|a list|Unresolved alias/)
@@ -199,12 +199,12 @@ test.each([
   expect(await messageOf(resolve({ config: file('m.yaml', text) }))).toContain(cause)
 })
 
-test('a file without a backend is named where one is missing', async () => {
+test('the error for a missing backend names the configuration file', async () => {
   const resolved = await resolve({ config: file('empty.yaml', '') })
   expect(() => requireBackend(resolved)).toThrow(`${join(folder, 'empty.yaml')} has no key 'backend'`)
 })
 
-test('the backend of a flag wins over the variable, and that over the file', async () => {
+test("the backend's flag overrides its variable, which overrides the file", async () => {
   const config = file('m.yaml', 'backend: raft://file@h:1')
   const env = { MANDATE_BACKEND: 'raft://variable@h:1' }
   const peersOf = async (...given: Parameters<typeof resolve>) => {
@@ -217,7 +217,7 @@ test('the backend of a flag wins over the variable, and that over the file', asy
   expect(await peersOf({ config }, { MANDATE_BACKEND: '' })).toEqual(['file', 'file'])
 })
 
-test('a file that is not there is named', async () => {
+test('the error for a missing file names it', async () => {
   expect(await messageOf(resolve({ config: 'none.yaml' }))).toBe('none.yaml: there is no such file')
 })
 
@@ -248,7 +248,7 @@ test('a value of metadata may hold a comma when it is given as a flag', async ()
   })
 })
 
-test('an empty data folder is refused: it would be the working directory', async () => {
+test('an empty data directory is refused, because it would mean the working directory', async () => {
   const backend = 'raft://a@h:1?self=a'
   expect(await messageOf(resolve({ backend, data: '' }))).toContain('--data is empty: specify a directory')
 })

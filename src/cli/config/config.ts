@@ -1,4 +1,6 @@
-/** The value of every setting, from a flag, a variable, the file or the default, in this order. */
+/**
+ * Resolves each setting from its flag, its environment variable, the configuration file or its default, in that order.
+ */
 import { MandateError } from '../../errors.ts'
 import { readConfigFile } from './config-file.ts'
 import type { ConfigFile } from './config-file.ts'
@@ -40,7 +42,7 @@ export type Resolved = { readonly [Key in SettingKey]: Sourced<SettingValues[Key
   readonly backend: Sourced<BackendDescription | undefined> & {
     /** The sources of `self` and `dataDir`, if they differ from that of the backend. */
     readonly identity: { readonly self?: Source; readonly dataDir?: Source }
-    /** The configuration file, if it names no backend. */
+    /** The path of the configuration file, if there is one and it names no backend. */
     readonly missingIn?: string
   }
 }
@@ -52,13 +54,14 @@ export function valuesOf(resolved: Resolved): SettingValues {
 
 export interface ConfigInput extends SettingInput {
   readonly cwd: string
-  /** Gets the warnings about the file, each time that it is read. */
+  /** Receives the warnings about the file each time it is read. */
   readonly warn?: (warning: string) => void
 }
 
 /**
- * Reads flags, variables and the file. `read`: the file, if the caller has read it. A pipe can be read only once.
- * @throws INVALID_OPTIONS with every problem of all three
+ * Reads flags, variables and the file. A caller that has already read the file passes it as `read`, because a pipe can
+ * be read only once.
+ * @throws INVALID_OPTIONS, which lists the problems of all three sources
  */
 export async function resolveConfig(input: ConfigInput, read?: ReadFile): Promise<Resolved> {
   const { file, problems } = read ?? (await fileOf(input))
@@ -138,7 +141,7 @@ function withIdentity(
   const self = givenText(commonSettings.self, input)
   const data = givenText(commonSettings.data, input)
   if (backend.value === undefined || !isEmbedded(backend.value)) {
-    // A variable may be meant for another command, but a flag is meant for this one.
+    // An unused variable may be meant for another command, but an unused flag is a mistake.
     for (const given of [self, data]) {
       if (given?.source.startsWith('flag') === true && backend.value !== undefined) {
         problems.push(
@@ -166,7 +169,7 @@ function withIdentity(
   return { value, source: backend.source, identity }
 }
 
-/** The backend. @throws INVALID_OPTIONS with an example if none is named */
+/** Returns the backend's description. @throws INVALID_OPTIONS, with an example, if none is configured */
 export function requireBackend(resolved: Resolved): BackendDescription {
   const { value, missingIn } = resolved.backend
   if (value !== undefined) return value

@@ -24,7 +24,7 @@ export function misleadingName(name = ''): readonly string[] {
 }
 
 export function holdsPassword(name: string): boolean {
-  // `auth=` mostly names a method.
+  // `auth=` usually names an authentication method rather than a secret.
   const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''
   return hasLogin(url) || /rediss?:\/\/.+@|[?&]password=/i.test(url) || hideSecrets(url, {}) !== url
 }

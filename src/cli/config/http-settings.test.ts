@@ -12,7 +12,7 @@ it.each([
   expect(JSON.stringify(parsed).includes(text)).toBe(ok)
 })
 
-it('does not print a token with a slash that stands in place of its file', () => {
+it('hides a token with a slash that was passed instead of its file', () => {
   const shown = ['kJ3x/Qm9Zr7TpL2vW8yNcB4dFhG6sAeU', '/run/secrets/token'].map((file) =>
     serveSettings.httpTokenFile.show(file),
   )

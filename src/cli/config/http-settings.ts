@@ -80,7 +80,7 @@ export const serveSettings: {
 }
 
 function parseTokenFile(text: string): Parsed<string> {
-  // A relative path may count from a configuration file, whose folder is unknown here.
+  // A path with a slash may be relative to a configuration file, whose directory is unknown here.
   const isToken = isContent(text, '.') && (!text.includes('/') || text.endsWith('='))
   return isToken ? { ok: false, problem: `it ${NOT_A_PATH}` } : { ok: true, value: text }
 }

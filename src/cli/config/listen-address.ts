@@ -4,9 +4,9 @@ import type { Parsed } from '../../input/values.ts'
 import { listenAddressIn, joinAddress } from '../../input/address.ts'
 
 export interface ListenAddress {
-  /** '' for every address. */
+  /** An empty string means all addresses. */
   readonly host: string
-  /** 0: any free one. */
+  /** Port 0 means any free port. */
   readonly port: number
 }
 

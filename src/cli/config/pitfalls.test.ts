@@ -21,7 +21,7 @@ it.each([
   expect(checkTimes(settings as never, { type: 'raft', peers: {}, ...keys } as never).leaseMs).toBe(expected)
 })
 
-it('tells two replicas that find each other to expect three, because a third one would not vote', () => {
+it('advises two discovered replicas to set expect=3, because a third one would not vote otherwise', () => {
   const backend = { type: 'raft', peers: {}, discover: 'dns:peers:7401', expect: 2 }
   expect(pitfallsOf(backend as never)).toEqual([expect.stringContaining('with expect=3')])
 })

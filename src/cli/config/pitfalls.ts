@@ -1,14 +1,14 @@
-/** Warnings about settings that do something else than most users expect. */
+/** Warnings about settings that do not do what most users expect. */
 import { TWO_PEERS, TWO_VOTERS } from '../../backends/embedded/missing-quorum.ts'
 import { isEmbedded } from '../../url/description.ts'
 import type { BackendDescription, EmbeddedDescription } from '../../url/description.ts'
 import { timingIn } from '../../url/embedded.ts'
 import { formatDuration } from '../../input/duration.ts'
 
-/** A lease of `run` that leaves a client the time to change to another peer. */
+/** A lease of this many heartbeats gives a client enough time to switch to another peer. */
 export const CLIENT_LEASE_HEARTBEATS = 20
 
-/** For processes that campaign or vote. `leaseMs`: that of `run`. */
+/** Returns the warnings for a process that campaigns or votes. Only `run` passes `leaseMs`. */
 export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): readonly string[] {
   if (!isEmbedded(backend)) return []
   const { peers, quorum, dataDir, expect, self, listen, discover } = backend
@@ -36,7 +36,7 @@ export function pitfallsOf(backend: BackendDescription, leaseMs = Infinity): rea
   return found
 }
 
-/** How to make a client a peer. Undefined if it is one, or if the backend has none. */
+/** Explains how to turn a client into a peer. Returns undefined for a peer, and for backends without peers. */
 export function clientHint(backend: BackendDescription): string | undefined {
   if (!isEmbedded(backend) || isPeer(backend)) return undefined
   return `this process is a client, which does not vote; ${howToBePeer(backend)}`

@@ -25,7 +25,7 @@ type ValueOf<Each> =
 
 export type ValuesOf<Table> = { readonly [Key in keyof Table]: ValueOf<Table[Key]> }
 
-/** The value or the default of each setting. Values that cannot be parsed are added to `problems`. */
+/** Returns the value or the default of each setting. Parse errors are added to `problems`. */
 export function readSettings<Table extends SettingTable>(
   table: Table,
   input: SettingInput,
@@ -62,7 +62,7 @@ export function givenText(
 ): Sourced<string> | undefined {
   const given = input.flags[flagKey(flag)]
   if (given !== undefined && given !== false) {
-    // A script with the line ends of Windows leaves a carriage return at the end of its last argument.
+    // A script with Windows line endings leaves a carriage return at the end of the last argument.
     return { value: String(given).replace(/[\r\n]+$/, ''), source: `flag ${flagName(flag)}` }
   }
   const value = variable === null ? undefined : input.env[variable]

@@ -1,4 +1,4 @@
-/** The description of a setting, and readers for the values. Each problem names the fix. */
+/** The description of a setting, and parsers for its values. Every error message says how to fix the value. */
 import type { Metadata } from '../../contract/backend.ts'
 import { holdsControl } from '../../input/control-characters.ts'
 import { formatDuration, parseDuration } from '../../input/duration.ts'
@@ -6,7 +6,7 @@ import { describe, isRecord, parseBoolean, type Parsed } from '../../input/value
 
 /** A flag together with its variable, its parser, its default and its line in `--help`. */
 export interface Setting<Value = unknown> {
-  /** With its value, as `--help` shows it. */
+  /** The flag with its value placeholder, as `--help` shows it. */
   readonly flag: string
   readonly help: string
   /** Null for a flag that must be typed each time, such as `--yes`. @default MANDATE_ and the flag in capitals */
@@ -22,9 +22,9 @@ export type SettingTable = Readonly<Record<string, Setting>>
 
 /** A setting that a configuration file can contain too. */
 export interface FileSetting<Value = unknown> extends Setting<Value> {
-  /** Its place in the file, such as `run.grace`. */
+  /** The setting's path in the file, such as `run.grace`. */
   readonly path: string
-  /** Reads a value of a file that is not a text. */
+  /** Parses a value from the file, which need not be a string. */
   parseFileValue?(value: unknown): Parsed<NonNullable<Value>>
 }
 
@@ -64,7 +64,7 @@ export function parseId(text: string): Parsed<string> {
   return { ok: true, value: text }
 }
 
-/** A text is accepted as well, because templates of Helm and envsubst put numbers in quotes. */
+/** Strings are accepted too, because Helm and envsubst templates put numbers in quotes. */
 export function parsePriority(value: unknown): Parsed<number> {
   const number = typeof value === 'string' && /^[+-]?\d+$/.test(value) ? Number(value) : value
   if (Number.isSafeInteger(number)) return { ok: true, value: number as number }
@@ -77,13 +77,13 @@ function parseCount(value: unknown): Parsed<number> {
   return { ok: false, problem: `${describe(value)} is not a whole number from 1 to 1000` }
 }
 
-/** A variable holds several `k=v` with commas between them. */
+/** Parses the environment variable, which holds comma-separated `k=v` pairs. */
 export function parseMetadata(text: string): Parsed<Metadata> {
   const pairs = text.split(',').map((pair) => pair.trim())
   return parsePairs(pairs.filter((pair) => pair !== ''))
 }
 
-/** A flag holds one `k=v`, so its value may hold a comma. */
+/** Each flag holds a single `k=v` pair, so its value may contain a comma. */
 export function parsePairs(pairs: readonly string[]): Parsed<Metadata> {
   const wrong = pairs.find((pair) => pair.indexOf('=') < 1)
   if (wrong !== undefined) return { ok: false, problem: `'${wrong}' is not k=v` }

@@ -56,7 +56,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   id: {
     flag: '--id <id>',
     help: "this candidate's id (default: the peer id, or the host name with a random suffix)",
-    // `run` sets MANDATE_ID for its command, which may be another `run` with an id of its own.
+    // MANDATE_ID is not used, because `run` sets it for its command, which may be another `run` with its own id.
     variable: 'MANDATE_CANDIDATE_ID',
     path: 'candidate.id',
     parse: parseId,
@@ -161,7 +161,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
     path: 'health.command',
     parse: (text) =>
       text.trim() === '' ? { ok: false, problem: 'the health command is empty' } : { ok: true, value: text },
-    // Each program has its own way to take a password: `-px`, `SSHPASS=x`, `admin:x@host`, `?key=x`, `auth x`.
+    // Hide the arguments, because passwords take many forms: `-px`, `SSHPASS=x`, `admin:x@host`, `?key=x`, `auth x`.
     show: (command) => command.replace(/(?<!\S)(-|\S*[=@?'"]|(auth|login|password)\s).*/is, hidden),
   },
   healthInterval: {

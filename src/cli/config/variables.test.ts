@@ -18,7 +18,7 @@ describe('a variable that is not a setting is reported', () => {
     ])
   })
 
-  test('MANDATE_ID, unless it is inherited from `run`: it does not name the candidate', () => {
+  test('MANDATE_ID, which does not name the candidate, unless it is inherited from `run`', () => {
     expect(misspelt('MANDATE_ID')).toEqual([
       'the environment variable MANDATE_ID has no effect: to name this candidate, set MANDATE_CANDIDATE_ID',
     ])
@@ -32,7 +32,7 @@ describe('a variable that is not a setting is reported', () => {
     expect(misspeltVariables({ MANDATE_HTTP_PORT: 'tcp://10.0.0.1:80' }, settings)).toEqual([])
   })
 
-  test('but not what others set: the command of `run`, and Kubernetes for a Service', () => {
+  test('except for those that `run` sets for its command, or Kubernetes for a Service', () => {
     expect(
       misspelt(
         'PATH',
@@ -46,7 +46,7 @@ describe('a variable that is not a setting is reported', () => {
   })
 })
 
-test('line breaks of a Secret or a Windows file do not belong to a setting; other variables stay as they are', () => {
+test('line breaks from a Secret or a Windows file are trimmed from settings, but not from other variables', () => {
   expect(
     cleanSettings({ MANDATE_LEASE: '3s\r', MANDATE_SELF: 'a\n', OTHER: 'x\n', NONE: undefined }),
   ).toEqual({

@@ -8,8 +8,8 @@ type Environment = Readonly<Record<string, string | undefined>>
 const prefix = 'MANDATE_'
 
 /**
- * Removes blanks and line breaks around the values of our variables. A Secret made with `echo` ends in a line break,
- * and a `.env` file of Windows in a carriage return.
+ * Trims whitespace from the values of Mandate's variables. A Secret made with `echo` ends in a newline, and the lines
+ * of a `.env` file from Windows end in a carriage return.
  */
 export function cleanSettings(env: Environment): Environment {
   return Object.fromEntries(
@@ -17,7 +17,7 @@ export function cleanSettings(env: Environment): Environment {
   )
 }
 
-/** Without the value that `--help` shows: `--wait <duration>` is `--wait`. */
+/** Strips the value placeholder, so `--wait <duration>` becomes `--wait`. */
 export function flagName(flag: string): string {
   return flag.split(' ')[0] ?? ''
 }
@@ -27,14 +27,14 @@ export function variableOf(flag: string): string {
   return `${prefix}${flagName(flag).replace(/^--/, '').replaceAll('-', '_').toUpperCase()}`
 }
 
-/** As commander names it: `--on-loss` is `onLoss`. */
+/** Returns commander's key for a flag, so `--on-loss` becomes `onLoss`. */
 export function flagKey(flag: string): string {
   return flagName(flag)
     .replace(/^--/, '')
     .replace(/-([a-z])/g, (_, letter: string) => letter.toUpperCase())
 }
 
-/** Set by `run` for its command. Together they are different for each leadership. */
+/** `run` sets these for its command. Together they identify a leadership. */
 export const leadershipVariables = [
   'MANDATE_ELECTION',
   'MANDATE_ID',
@@ -43,11 +43,11 @@ export const leadershipVariables = [
   'MANDATE_RANK',
 ] as const
 
-/** Kubernetes sets such variables in each pod for every Service, and a Service may be called `mandate-…`. */
+/** Kubernetes sets variables like these for every Service, and a Service's name may begin with `mandate-`. */
 const ofKubernetes =
   /^\w+(_SERVICE_(HOST|PORT(_\w+)?)=|_PORT_\d+_(TCP|UDP|SCTP)(_(PROTO|PORT|ADDR))?=|_PORT=(tcp|udp|sctp):)/
 
-/** What users mean by variables that are no settings. */
+/** Advice for variables that users often mistake for settings. */
 const mistakenFor: Environment = {
   MANDATE_ID: 'to name this candidate, set MANDATE_CANDIDATE_ID',
   MANDATE_TOKEN: 'to protect the HTTP port, set MANDATE_HTTP_TOKEN',
@@ -55,10 +55,10 @@ const mistakenFor: Environment = {
   MANDATE_ELECTION_NAMESPACE: 'set MANDATE_BACKEND=k8s://NAMESPACE',
 }
 
-/** A warning for each variable that begins like ours and is not a setting. `settings`: the variables of all flags. */
+/** Returns a warning for each MANDATE_ variable that is not a setting. `settings` lists the variables of all flags. */
 export function misspeltVariables(env: Environment, settings: readonly string[]): readonly string[] {
   const meantOnes = [...settings, ...secretVariables]
-  // Inside of `run` the scope or the rank is set. Elsewhere a user takes one of its variables for a setting.
+  // Under `run`, the scope or the rank is set too. Otherwise the user has mistaken one of its variables for a setting.
   const isInherited = (env['MANDATE_TOKEN_SCOPE'] ?? env['MANDATE_RANK']) !== undefined
   const known = [...meantOnes, ...leadershipVariables.filter((name) => isInherited || !(name in mistakenFor))]
   return Object.keys(env)
@@ -74,7 +74,7 @@ export function misspeltVariables(env: Environment, settings: readonly string[])
     })
 }
 
-/** `node --env-file` takes the byte order mark of an env file for a part of its first name. */
+/** `node --env-file` treats a file's byte order mark as part of the first variable's name. */
 export function markedVariables(env: Environment): readonly string[] {
   return Object.keys(env)
     .filter((name) => name.startsWith(`\uFEFF${prefix}`))
@@ -84,18 +84,18 @@ export function markedVariables(env: Environment): readonly string[] {
     )
 }
 
-/** Docker and Kubernetes keep the quotes of an env file, and shells remove them. */
+/** Docker and Kubernetes keep the quotes in an env file, whereas shells remove them. */
 export const isQuoted = (value: string): boolean => /^(["']).*\1$/s.test(value)
 
 /** A warning for each setting whose value has quotes, because they become part of an id or a path. */
 export function quotedVariables(env: Environment, settings: readonly string[]): readonly string[] {
-  // A shell reads this variable, and removes its quotes.
+  // MANDATE_HEALTH is exempt, because it is run by a shell, which removes the quotes.
   return [...settings, ...secretVariables]
     .filter((name) => name !== 'MANDATE_HEALTH' && isQuoted(env[name]?.trim() ?? ''))
     .map((name) => `the quotes around the value of ${name} are part of the value: remove them`)
 }
 
-/** Only `mandate key` reads this variable. Other commands would run without protection. */
+/** Only `mandate key` reads this variable. Other commands ignore it, and would connect without a secret. */
 export function unusedSecretFile(env: Environment): readonly string[] {
   if ((env['MANDATE_SECRET_FILE'] ?? '') === '') return []
   return [

@@ -1,10 +1,12 @@
-/** Refuses what a backend cannot do for an operator, and says what helps instead. */
+/** Rejects operator commands that the backend does not support, and suggests an alternative. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { hasTokens } from '../diagnosis/has-tokens.ts'
 import type { OperatorCommand } from './request.ts'
 
-/** `type`: of the backend, for the message. `leadsHere`: the leader is in this process. @throws UNSUPPORTED */
+/**
+ * `type` names the backend in the message. `leadsHere` is true if the leader is in this process. @throws UNSUPPORTED
+ */
 export function checkSupport(
   command: OperatorCommand['command'],
   backend: Backend<Guarantee>,

@@ -1,6 +1,6 @@
 /**
- * A change of leaders from outside: reads who leads, asks that leader to give up, and watches what follows. The leader stops its
- * work and releases the election itself, so no successor leads beside it.
+ * Changes the leader from outside: reads who leads, asks that leader to step down, and watches for its successor. The
+ * leader stops its work and releases the election itself, so the two never overlap.
  */
 import type { Backend, OperatorAnswer } from '../../contract/backend.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
@@ -16,15 +16,15 @@ import type { OperatorCommand } from './request.ts'
 export interface HandOver {
   readonly outcome:
     | 'done'
-    /** The wanted candidate leads already. */
+    /** The requested candidate is already the leader. */
     | 'leads-already'
     | 'vacant'
-    /** Another leadership than `ifToken` says, or it ended before it was asked. */
+    /** The leader's token differs from `ifToken`, or the leadership ended before the request reached it. */
     | 'changed'
     | 'no-such-candidate'
-    /** The leader gave up, but the wanted candidate does not lead. */
+    /** The leader stepped down, but the requested candidate did not take over. */
     | 'another'
-    /** The leader did not give up in time. */
+    /** The leader did not step down in time. */
     | 'late'
   readonly from: LeaderJson | null
   /** The next leader, if it is known in time. */
@@ -35,13 +35,13 @@ export interface HandOver {
   readonly waiting: readonly string[] | null
 }
 
-/** A leader without other candidates rests for so long before it campaigns again. */
+/** How long to wait for a successor. A leader without rivals pauses for this long before it campaigns again. */
 const SUCCESSOR_MAX_MS = 3000
 
 type Request = NonNullable<Backend['requestHandover']>
 
 /**
- * `request`: carries the request to the leader. By default the backend does.
+ * `request` delivers the request to the leader, and defaults to the backend's own method.
  * @throws UNSUPPORTED, BACKEND_UNAVAILABLE, FORBIDDEN, …
  */
 export async function handOver(
@@ -54,7 +54,7 @@ export async function handOver(
   const election = createElection({ name, backend })
   const limit = timeLimit(waitMs)
   try {
-    // Keeps one connection for all that is read here, because each new one may meet a peer that is slow.
+    // Keep one connection open for all reads below, because each new connection might reach a slow peer.
     void election
       .observe({ signal: limit })
       [Symbol.asyncIterator]()
@@ -95,7 +95,7 @@ export async function handOver(
   }
 }
 
-/** Undefined: the leader did not answer in time. */
+/** Resolves with undefined if the leader does not answer in time. */
 async function ask(
   { election, wanted: to }: OperatorCommand,
   request: Request | undefined,
@@ -110,7 +110,7 @@ async function ask(
   }
 }
 
-/** The first state that fits, or the latest one when the time is over. */
+/** Resolves with the first state that satisfies `fits`, or with the latest state once the signal aborts. */
 async function firstState(
   election: Election,
   fits: (state: ElectionState) => boolean,
@@ -128,7 +128,7 @@ async function firstState(
   return latest
 }
 
-/** For the messages only. */
+/** Lists the waiting candidates, which are used only in messages. */
 async function candidatesOf(
   backend: Backend,
   election: string,

@@ -1,4 +1,4 @@
-/** The result of `mandate resign` and `mandate transfer`, for people and for programs. */
+/** Prints the result of `mandate resign` and `mandate transfer`, as text or JSON. */
 import { MandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
 import { printable } from '../../input/control-characters.ts'
@@ -10,7 +10,7 @@ import { print, printError, printJson, tell } from '../terminal/streams.ts'
 import type { HandOver } from './hand-over.ts'
 import type { OperatorCommand } from './request.ts'
 
-/** Gives the exit code. */
+/** Returns the exit code. */
 export function report(command: OperatorCommand, result: HandOver, json: boolean): number {
   const code = codeOf(result)
   const text = sentence(command, result)
@@ -22,7 +22,7 @@ export function report(command: OperatorCommand, result: HandOver, json: boolean
   return code
 }
 
-/** The result for programs. */
+/** The result as JSON fields. */
 export function factsOf({ election, wanted }: OperatorCommand, result: HandOver): object {
   const { outcome, from, to, told, waiting } = result
   const token = from?.token ?? null
@@ -46,7 +46,7 @@ export function codeOf({ outcome }: HandOver): number {
   }
 }
 
-/** The result for people. */
+/** The result as a sentence. */
 export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand, result: HandOver): string {
   const { outcome, from, to, told, waiting } = result
   const before = from === null ? '' : described(from)

@@ -9,9 +9,9 @@ import { readSettings } from '../config/read-settings.ts'
 export interface OperatorCommand {
   readonly command: 'resign' | 'transfer'
   readonly election: string
-  /** Null: the next candidate in line. */
+  /** The requested successor, or null for the next candidate in line. */
   readonly wanted: string | null
-  /** Refuse if the leader has another token. */
+  /** The command is refused unless the leader has this token. */
   readonly ifToken: bigint | null
   readonly waitMs: number
 }

@@ -1,8 +1,8 @@
-/** The settings of the commands for operators. The `wait` of a configuration file belongs to `run`, not to these. */
+/** The settings of the operator commands. The `wait` in a configuration file applies only to `run`. */
 import { anyText, duration, toggle, type SettingTable } from '../config/setting.ts'
 import type { Parsed } from '../../input/values.ts'
 
-/** Enough for a command to stop within its grace, and for a session to find another peer. */
+/** Long enough for a command to stop within its grace period, and for a session to move to another peer. */
 export const defaultWaitMs = 10_000
 /** Enough for a replica to see a request, and for cancelled work to use up its lease. */
 const JOB_WAIT_MS = 30_000

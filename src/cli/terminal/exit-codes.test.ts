@@ -10,7 +10,7 @@ test('every error code ends in one of the documented exit codes', () => {
   }
 })
 
-test('wrong usage, settings, rights and an absent backend have different codes', () => {
+test('usage errors, bad settings, missing permissions and an unreachable backend have distinct codes', () => {
   expect(exitCodeOf(new UsageError('x'))).toBe(64)
   expect(exitCodeOf(new MandateError('INVALID_OPTIONS', '', { option: 'x' }))).toBe(78)
   expect(exitCodeOf(new MandateError('BACKEND_UNAVAILABLE', '', {}))).toBe(69)

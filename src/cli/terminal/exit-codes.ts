@@ -5,15 +5,15 @@ import type { MandateErrorCode } from '../../errors.ts'
 
 export const exitCode = {
   done: 0,
-  /** An answer was "no": no leader, no quorum, a violation, a missed goal. */
+  /** The result was negative, such as no leader, no quorum, a violated guarantee or a missed goal. */
   negative: 1,
   usage: 64,
   unreachable: 69,
-  /** The time of `--wait` was over. */
+  /** The time limit of `--wait` has passed. */
   notElected: 75,
   notAuthorised: 77,
   configuration: 78,
-  /** With `--on-loss exit`. */
+  /** Only used with `--on-loss exit`. */
   leadershipLost: 79,
   internal: 125,
   cannotRun: 126,
@@ -30,7 +30,7 @@ const codeOfError: { readonly [Code in MandateErrorCode]: number } = {
   INSECURE_LISTENER: exitCode.configuration,
   ADDRESS_IN_USE: exitCode.configuration,
   DATA_DIR_IN_USE: exitCode.configuration,
-  // A restart does not help, as with a wrong setting.
+  // This is treated like a wrong setting, because a restart does not help.
   DATA_CORRUPT: exitCode.configuration,
   DISK_FULL: exitCode.unreachable,
   BACKEND_UNAVAILABLE: exitCode.unreachable,
@@ -59,13 +59,13 @@ export function exitCodeOf(error: unknown): number {
   // The user's own metadata is too long, which is a wrong setting.
   if (isMandateError(error, 'LIMIT_EXCEEDED') && error.details.limit === 'metadataBytes')
     return exitCode.configuration
-  // A peer that stopped by itself has a cause.
+  // A peer that has stopped by itself reports the original error as the cause.
   if (isMandateError(error, 'CLOSED') && isMandateError(error.cause)) return exitCodeOf(error.cause)
   if (isMandateError(error)) return codeOfError[error.code]
   return exitCode.internal
 }
 
-/** As shells report it: 128 and the number of the signal. */
+/** Returns 128 plus the signal's number, as shells do. */
 export function exitCodeOfSignal(signal: NodeJS.Signals): number {
   return 128 + (constants.signals[signal] ?? 0)
 }

@@ -1,10 +1,10 @@
 /**
- * Whether the process runs under `nohup`. It should ignore SIGHUP then, but Node.js resets that at its start. Shells
- * name the program that they have started in the variable `_`.
+ * Whether the process runs under `nohup`, and should therefore ignore SIGHUP. Node.js resets the ignored signal at
+ * startup, so this relies on the variable `_`, which shells set to the program that they start.
  */
 export const ignoresHangup = /(^|\/)nohup$/.test(process.env['_'] ?? '')
 
-/** Leaves out SIGHUP if it is to be ignored, and catches it without doing anything: otherwise Node.js ends. */
+/** Under `nohup`, removes SIGHUP from the list and installs an empty handler, without which Node.js would exit. */
 export function withoutIgnored<Signal extends NodeJS.Signals>(signals: readonly Signal[]): readonly Signal[] {
   if (!ignoresHangup || !signals.some((signal) => signal === 'SIGHUP')) return signals
   process.on('SIGHUP', () => undefined)

@@ -1,7 +1,7 @@
-/** Ends a long command in order: on a signal, and when its output is closed. */
+/** Stops a long-running command gracefully on a signal, or when its output is closed. */
 import { exitCodeOfSignal } from './exit-codes.ts'
 
-/** npm repeats a Ctrl-C that the terminal has sent already. */
+/** npm forwards a Ctrl-C that the terminal has already sent, so a repetition within this time is ignored. */
 const repeatedWithinMs = 200
 
 export class Interrupted extends Error {

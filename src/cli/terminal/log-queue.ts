@@ -1,8 +1,8 @@
-/** Writes logs in the background, so that a reader that stalls costs no lease and no vote. */
+/** Writes logs in the background, so that a stalled reader cannot make the process miss a renewal or a vote. */
 import { write } from 'node:fs'
 
 const LINES_MAX = 1000
-/** How long a process that ends waits for the reader of its log. */
+/** How long an exiting process waits for its log to be read. */
 const FLUSH_MS = 5000
 
 /** A full queue drops and counts its oldest lines, because the last ones say why the process ended. */
@@ -11,7 +11,7 @@ class LogQueue {
   /** Resolves when the queue is empty. */
   written = Promise.resolve()
   readonly #descriptor: number
-  /** The first one is being written. */
+  /** The first line is the one that is being written. */
   readonly #lines: string[] = []
   #dropped = 0
 
@@ -48,7 +48,7 @@ export function flushLogs(limitMs = FLUSH_MS): Promise<boolean> {
   })
 }
 
-/** Gives up if the pipe is closed or the disk is full. The process goes on without a log. */
+/** Gives up if the pipe is closed or the disk is full. The process then carries on without a log. */
 async function writeAll(descriptor: number, bytes: Buffer): Promise<void> {
   for (let offset = 0; offset < bytes.length;) {
     const result = await new Promise<number | NodeJS.ErrnoException>((resolve) => {

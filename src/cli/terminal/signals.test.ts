@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { SignalInbox } from './signals.ts'
 import type { SignalListener } from './signals.ts'
 
-/** Signals as Node delivers them, without sending any to the test's own process. */
+/** Emits a signal event as Node.js would, without signalling the test's own process. */
 const send = (signal: NodeJS.Signals): boolean => process.emit(signal)
 /** SIGPIPE keeps its listeners. Without the last one it would kill this worker when a later test writes to a closed socket. */
 const handled = [
@@ -41,14 +41,14 @@ afterEach(() => {
   }
 })
 
-test('a signal that came before anybody listened is delivered', () => {
+test('a signal that arrives before the listener is attached is still delivered', () => {
   const inbox = new SignalInbox()
   send('SIGTERM')
   inbox.attach(listener)
   expect(told).toEqual(['stop SIGTERM'])
 })
 
-test('a second TERM or INT hurries; what npm repeats at once does not', () => {
+test("a second TERM or INT forces the stop, unless it is npm's immediate repetition", () => {
   const now = vi.spyOn(performance, 'now').mockReturnValue(1000)
   new SignalInbox().attach(listener)
   send('SIGINT')
@@ -67,13 +67,13 @@ test('TERM after INT stops at once, because a different signal is never an accid
   expect(told).toEqual(['stop SIGINT', 'hurry'])
 })
 
-test('HUP, QUIT, USR1 and USR2 belong to a command that runs', () => {
+test('HUP, QUIT, USR1 and USR2 are forwarded to a running command', () => {
   new SignalInbox().attach(listener)
   for (const signal of ['SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const) send(signal)
   expect(told).toEqual(['forward SIGHUP', 'forward SIGQUIT', 'forward SIGUSR1', 'forward SIGUSR2'])
 })
 
-test('while no command runs HUP and QUIT end the wait, USR1 and USR2 do nothing', () => {
+test('without a running command, HUP and QUIT stop the wait, and USR1 and USR2 do nothing', () => {
   hasCommand = false
   new SignalInbox().attach(listener)
   send('SIGUSR1')
@@ -82,7 +82,7 @@ test('while no command runs HUP and QUIT end the wait, USR1 and USR2 do nothing'
   expect(told).toEqual(['stop SIGHUP'])
 })
 
-test('asked again while no command runs, it does not wait for goodbyes', async () => {
+test('a second signal without a running command skips the graceful shutdown', async () => {
   const now = vi.spyOn(performance, 'now')
   const inbox = new SignalInbox()
   inbox.attach(listener)

@@ -1,6 +1,6 @@
 /**
- * The signals of `run`. They are caught before anything heavy is imported, so that `run` also stops in order while it
- * starts.
+ * The signal handling of `run`. The handlers are installed before any heavy import, so that `run` also stops gracefully
+ * during startup.
  */
 import { REPEATED_WITHIN_MS } from '../../election/first-signal.ts'
 import { withoutIgnored } from './hangup.ts'
@@ -8,23 +8,25 @@ import { withoutIgnored } from './hangup.ts'
 export interface SignalListener {
   /** Passes the signal to the command. */
   forward(signal: NodeJS.Signals): void
-  /** Called once: at TERM or INT, or at HUP or QUIT while no command runs. */
+  /** Called once, on TERM or INT, or on HUP or QUIT while no command is running. */
   stop(signal: NodeJS.Signals): void
-  /** Called at a second TERM or INT while a command runs. */
+  /** Called on a second TERM or INT while a command is running. */
   hurry(): void
-  /** Whether the leadership has a command, which may be just starting. */
+  /** Whether a command is running or about to start. */
   hasCommand(): boolean
 }
 
 const stopping = ['SIGTERM', 'SIGINT'] as const
-/** These stop `run` while it waits. A command may use them for itself, as for a reload. */
+/** These signals stop `run` only while it is waiting. A running command may need them, for example to reload. */
 const endsWaiting = ['SIGHUP', 'SIGQUIT'] as const
 const passedOn = ['SIGUSR1', 'SIGUSR2', 'SIGWINCH', 'SIGCONT'] as const
 
 export class SignalInbox {
   #listener: SignalListener | undefined
   readonly #early: NodeJS.Signals[] = []
-  /** Resolves at a second TERM or INT while no command runs: then nothing is waited for any more. */
+  /**
+   * Resolves on a second TERM or INT while no command is running, after which `run` exits without waiting for anything.
+   */
   readonly hurried: Promise<void>
   #hurry: () => void = () => undefined
   /** Resolves at a signal that stops `run`, if it arrives before a listener is attached. */
@@ -37,7 +39,7 @@ export class SignalInbox {
     this.stoppedEarly = new Promise((resolve) => (this.#stopEarly = resolve))
     for (const signal of withoutIgnored([...stopping, ...endsWaiting, ...passedOn]))
       process.on(signal, () => this.#receive(signal))
-    // Writing to a closed stderr must fail, and not end the supervisor.
+    // A write to a closed stderr must fail with an error instead of killing the supervisor.
     process.on('SIGPIPE', () => undefined)
   }
 
@@ -45,13 +47,13 @@ export class SignalInbox {
     return this.#stoppedBy !== undefined
   }
 
-  /** Lets TERM and INT end this process, also one that has arrived already. */
+  /** Restores the default action of TERM and INT, and ends the process if one of them has already arrived. */
   stopCatching(): void {
     for (const signal of stopping) process.removeAllListeners(signal)
     if (this.wasStopped) process.kill(process.pid, 'SIGTERM')
   }
 
-  /** Also delivers earlier signals. */
+  /** Sets the listener, and delivers the signals that arrived before it. */
   attach(listener: SignalListener): void {
     this.#listener = listener
     for (const signal of this.#early.splice(0)) this.#deliver(signal, listener)

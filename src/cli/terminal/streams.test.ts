@@ -7,7 +7,7 @@ import { writeFully } from './streams.ts'
 
 const LONG_TEXT = 'x'.repeat(2_000_000)
 
-/** A non-blocking pipe whose reader begins after 10 s of virtual time. */
+/** Returns a non-blocking pipe whose reader starts after 10 s of virtual time. */
 function slowPipe(): number {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-streams-'))
   execFileSync('mkfifo', [join(folder, 'pipe')])
@@ -26,7 +26,7 @@ function slowPipe(): number {
   return pipe
 }
 
-it('an answer waits for a slow reader', () => {
+it('a result waits for a slow reader', () => {
   expect(writeFully(slowPipe(), LONG_TEXT)).toBe('written')
 })
 

@@ -1,7 +1,7 @@
 /**
- * Output of commands: answers on stdout, everything else on stderr.
- * `run` does not use `process.stdout` and `process.stderr`. They make a pipe non-blocking for all processes that share
- * it, such as the wrapped command.
+ * The output of commands. Results go to stdout, and everything else to stderr. `run` avoids `process.stdout` and
+ * `process.stderr`, because they make a pipe non-blocking for every process that shares it, including the wrapped
+ * command.
  */
 import { fstatSync, writeSync } from 'node:fs'
 import { Readable, Writable } from 'node:stream'
@@ -12,7 +12,7 @@ import { resetLastStat } from '../../system/files/stat-workaround.ts'
 import { stderrQueue, stdoutQueue } from './log-queue.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 
-/** A log that is not read must not stop a leader for good. */
+/** A log that nobody reads must not block a leader indefinitely. */
 const LOG_PATIENCE_MS = 2000
 
 /**
@@ -37,7 +37,10 @@ export function writeFully(descriptor: number, text: string, patienceMs = Infini
   return 'written'
 }
 
-/** For processes that share their descriptors with a command. Even the import of `node:http2` opens `process.stderr`. */
+/**
+ * Replaces the standard streams in a process that shares its descriptors with a command. Avoiding them is not enough,
+ * because even importing `node:http2` opens `process.stderr`.
+ */
 export function replaceProcessStreams(): void {
   const writerTo = (descriptor: number): Writable =>
     new Writable({
@@ -57,7 +60,9 @@ function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {
 
 let isOutputLog = false
 
-/** For commands whose output is a log. Their lines never wait for a reader, so they call `flushLogs` before they end. */
+/**
+ * Makes all output go through queues, for commands whose output is a log. They must call `flushLogs` before they exit.
+ */
 export function printInBackground(): void {
   isOutputLog = true
 }
@@ -78,7 +83,7 @@ function hasReader(descriptor: number): boolean {
 
 export const printError = (text: string): void => void printLine(2, text)
 
-/** One line, which may quote other programs. */
+/** Prints one line to stderr. Secrets and control characters are masked, because it may quote other programs. */
 export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
 
 export const print = (text: string): 'written' | 'closed' => printLine(1, text)

@@ -1,6 +1,8 @@
 import { printable } from '../../input/control-characters.ts'
 
-/** Columns for people, with two blanks between them. Cells may hold text of other programs. */
+/**
+ * Formats a table with two spaces between columns. Cells are escaped, because they may contain other programs' text.
+ */
 export function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const all = [head, ...rows.map((row) => row.map(printable))]
   const widths = head.map((_, column) => Math.max(...all.map((row) => (row[column] ?? '').length)))

@@ -7,8 +7,8 @@ let stopped: Promise<NodeJS.Signals> | undefined
 let received: NodeJS.Signals | undefined
 
 /**
- * Resolves at the first signal that asks to stop. A second one ends the process at once. `main` calls it before
- * anything heavy is imported, because the first process of a container gets only signals that it catches.
+ * Resolves on the first stop signal. A second one ends the process immediately. `main` calls this before any heavy
+ * import, because PID 1 in a container receives only the signals for which it has a handler.
  */
 export function untilStopped(): Promise<NodeJS.Signals> {
   return (stopped ??= new Promise((resolve) =>
@@ -16,7 +16,7 @@ export function untilStopped(): Promise<NodeJS.Signals> {
   ))
 }
 
-/** Lets these signals end the process, also one that has arrived already. */
+/** Restores the default action of these signals, and ends the process if one of them has already arrived. */
 export function stopCatching(): void {
   for (const signal of signals) process.removeAllListeners(signal)
   if (received !== undefined) process.kill(process.pid, received)

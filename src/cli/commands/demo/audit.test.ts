@@ -23,7 +23,7 @@ describe('auditLedger()', () => {
     expect(found).toEqual({ lines: 3, duplicates: 0, gaps: 0, refused: 1 })
   })
 
-  it('counts a number that is there twice', () => {
+  it('counts a duplicate line number', () => {
     expect(auditLedger(ledger([1, 3n], [2, 3n], [2, 5n]), [])).toMatchObject({ duplicates: 1, gaps: 0 })
   })
 

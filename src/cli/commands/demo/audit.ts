@@ -1,4 +1,4 @@
-/** Compares the ledger with the answers that its writers got. */
+/** Compares the ledger with the results that its writers received. */
 import type { LedgerContents } from '../../../fencing/segmented-file.ts'
 import type { LeadershipSpan } from './leadership-spans.ts'
 import type { Recorded } from './events.ts'
@@ -6,12 +6,12 @@ import type { Recorded } from './events.ts'
 export interface LedgerCount {
   readonly lines: number
   readonly duplicates: number
-  /** Numbers that are missing, and confirmed lines that another line has replaced. */
+  /** Counts missing line numbers, and confirmed lines that another line has replaced. */
   readonly gaps: number
   readonly refused: number
 }
 
-/** `events`: those of the ledger's election. */
+/** `events` must be the events of the election that wrote this ledger. */
 export function auditLedger(
   { lines }: Pick<LedgerContents, 'lines'>,
   events: readonly Recorded[],
@@ -23,7 +23,7 @@ export function auditLedger(
     (event) =>
       event.event === 'wrote' &&
       !present.has(`${event.number} ${event.token}`) &&
-      // A missing number below the last one is counted below.
+      // A number that is missing before the last line is already counted by `last - numbers.size`.
       (event.number > last || numbers.has(event.number)),
   )
   return {
@@ -39,7 +39,9 @@ export function sumOf(counts: readonly LedgerCount[]): LedgerCount {
   return { lines: sum('lines'), duplicates: sum('duplicates'), gaps: sum('gaps'), refused: sum('refused') }
 }
 
-/** When each leader could claim to lead. The last report of a leadership includes the earlier ones. */
+/**
+ * Returns the period in which each leader considered itself valid. A leadership's last report covers its earlier ones.
+ */
 export function spansOf(events: readonly Recorded[]): LeadershipSpan[] {
   const spans = new Map<string, LeadershipSpan>()
   for (const event of events) {

@@ -1,4 +1,4 @@
-/** The peers of the demo: starts them, and does to them what can happen to a process. */
+/** Starts the demo's peers, and sends them commands and signals. */
 import type { ChildProcess } from 'node:child_process'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -11,7 +11,7 @@ import type { DemoEvent, EventLog, PeerCommand, PeerConfig, PeerEvent, Recorded 
 import { freePorts } from './free-ports.ts'
 
 export interface ClusterOptions {
-  /** How many peers, at most 5. */
+  /** The number of peers, at most 5. */
   readonly size: number
   readonly timing: Timing
   readonly log: EventLog
@@ -25,15 +25,15 @@ const PORT_TRIES = 5
 export class DemoCluster {
   readonly peers: Readonly<Record<string, string>>
   readonly log: EventLog
-  /** The ids of all processes that were started. */
+  /** The pids of all processes that were started. */
   readonly pids: number[] = []
   readonly #timing: Timing
   readonly #processes = new PeerProcesses('demo', peerScript)
   readonly #running = new Map<string, ChildProcess>()
-  /** A client without a vote, which asks for the state of the cluster. */
+  /** A non-voting client that reads the cluster's status. */
   readonly #client: RaftBackend
 
-  /** Tries other ports if another process takes a free port before its peer listens on it. */
+  /** Starts the cluster, and retries with other ports if another process takes a port before its peer listens on it. */
   static async start(options: ClusterOptions): Promise<DemoCluster> {
     for (let tries = 1; ; tries++) {
       const ports = await (options.pickPorts ?? freePorts)(options.size)
@@ -61,7 +61,7 @@ export class DemoCluster {
 
   /** @throws ADDRESS_IN_USE, INTERNAL if the peer ends before it is ready */
   async startPeer(id: string): Promise<Recorded<'ready'>> {
-    // A process that was killed just now still holds its port and its folder.
+    // A process that has just been killed may still hold its port and its data directory.
     if (this.#running.has(id)) await this.log.next('exited', `${id} ends`, (event) => event.id === id)
     const config: PeerConfig = {
       id,
@@ -100,7 +100,7 @@ export class DemoCluster {
     return this.log.add(child?.pid ?? 0, id, { event: 'command', command: command.do })
   }
 
-  /** `token`: with which the peer leads, for the log. */
+  /** `token` is the peer's current token, which is only used for the log. */
   signal(id: string, signal: 'SIGKILL' | 'SIGCONT', token: string | null): Recorded {
     const child = this.#running.get(id)
     const sent = this.log.add(child?.pid ?? 0, id, { event: 'signal', signal, token })

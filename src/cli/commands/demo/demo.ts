@@ -48,7 +48,7 @@ export async function demo(context: CommandContext): Promise<number> {
       return printSummary(takeovers, ledger, [])
     }
     const result = await playScenarios(options, log, (line) => {
-      // With --json, stdout holds only the object, and the stderr of a script stays empty.
+      // With --json, stdout carries only the result. Progress goes to stderr, and only if that is a terminal.
       if (options.json && process.stderr.isTTY) printError(line)
       else if (!options.json && print(line) === 'closed') stop.outputClosed()
     })
@@ -65,7 +65,7 @@ export async function demo(context: CommandContext): Promise<number> {
   }
 }
 
-/** Gives the exit code. */
+/** Returns the exit code. */
 function printSummary(
   takeovers: readonly Takeover[],
   ledger: LedgerCount,

@@ -1,4 +1,4 @@
-/** The messages between the demo and its peers, and a log of all events. Instants are `monotonicMs()`. */
+/** The messages between the demo and its peers, and a log of all events. Times are `monotonicMs()` readings. */
 import { closeSync, openSync } from 'node:fs'
 import { EventEmitter, on } from 'node:events'
 import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
@@ -26,10 +26,13 @@ export type PeerCommand =
     }
   /** `leave` closes the election. */
   | { readonly do: 'resign' | 'leave' | 'cut' | 'heal' }
-  /** Stops the process, a leader between its check and its write. With `token`, only during that leadership. */
+  /**
+   * Pauses the process. A leader pauses between its validity check and its write, and with `token` only in that
+   * leadership.
+   */
   | { readonly do: 'pause'; readonly token?: string }
 
-/** From the first time that a leader found `isValid()` true to the last time. */
+/** The first and the last time at which `isValid()` returned true for a leader. */
 export interface Validity {
   readonly from: number
   readonly until: number
@@ -43,9 +46,9 @@ export type PeerEvent =
   | {
       readonly event: 'wrote'
       readonly token: string
-      /** The number of the line. */
+      /** The line number in the ledger. */
       readonly number: number
-      /** Left of the lease. */
+      /** The time left on the lease. */
       readonly remainingMs: number
       readonly valid: Validity | null
     }
@@ -76,18 +79,18 @@ export type DemoEvent =
 
 export type EventName = DemoEvent['event']
 export type Recorded<Name extends EventName = EventName> = Extract<DemoEvent, { readonly event: Name }> & {
-  /** When the demo has received it. */
+  /** When the demo received the event. */
   readonly at: number
   readonly pid: number
   readonly id: string
 }
 
-/** Longer than anything takes that works. */
+/** Every step of a working cluster takes far less time than this. */
 const WAIT_MAX_MS = 10_000
 
 export class EventLog extends EventEmitter<{ event: [Recorded] }> {
   readonly all: Recorded[] = []
-  /** Ends every wait. */
+  /** Aborts all pending waits. */
   readonly stop: AbortSignal
   readonly #raw: number | undefined
 
@@ -107,8 +110,8 @@ export class EventLog extends EventEmitter<{ event: [Recorded] }> {
   }
 
   /**
-   * Resolves with the next event of this name that fits. `expected` is for the error.
-   * @throws TIMEOUT with the latest events; the reason of `stop`
+   * Resolves with the next event of this name that satisfies `fits`. `expected` describes it in the error message.
+   * @throws TIMEOUT, which lists the latest events, or the reason of `stop`
    */
   next<Name extends EventName>(
     name: Name,

@@ -5,17 +5,18 @@ import { createServer } from 'node:net'
 import type { Server } from 'node:net'
 import { MandateError } from '../../../errors.ts'
 
-/** `fetch` and browsers refuse 10080, and no port above it. */
+/** Port 10080 is the highest one that `fetch` and browsers refuse to connect to. */
 const lowest = 10_081
 const triesMax = 200
 /** The port that was tried last. Each process begins at a random one. */
 let last: number | undefined
 
 /**
- * None is given twice soon, because the process that gets it may listen late, or stop for a while.
+ * Returns free ports. A port is not handed out again soon, because its process may start listening late or be stopped
+ * for a while.
  *
- * They are below the range that the kernel uses for outgoing connections. Otherwise a peer that dials the free port of
- * another peer again and again could get that very port, and connect to itself.
+ * The ports are below the kernel's ephemeral range. Otherwise a peer that keeps dialling another peer's unused port
+ * could be assigned that very port as its source, and connect to itself.
  */
 export async function freePorts(count: number): Promise<number[]> {
   const below = Math.min(firstEphemeral(), 32_768)
@@ -45,7 +46,7 @@ function firstEphemeral(): number {
   try {
     return Number(readFileSync('/proc/sys/net/ipv4/ip_local_port_range', 'utf8').split(/\s/)[0])
   } catch {
-    // macOS uses the range of IANA.
+    // macOS uses IANA's ephemeral range.
     return 49_152
   }
 }

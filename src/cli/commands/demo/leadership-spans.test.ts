@@ -17,7 +17,7 @@ describe('the overlap of leaderships', () => {
     expect(overlapMs([span(1, 0, 10), span(2, 5, 20), span(3, 6, 8)])).toBe(5)
   })
 
-  it('is a figure of its own for each time that it happened', () => {
+  it('is reported separately for each occurrence', () => {
     const all = [span(1, 0, 10), span(2, 5, 8), span(3, 9, 20), span(4, 12, 15)]
     expect(overlapsMs(all)).toEqual([3, 1, 3])
   })
@@ -40,12 +40,12 @@ describe('tokenRegressions()', () => {
     token: BigInt(token),
   })
 
-  it('finds each token that is not above all before it, as numbers and not as text', () => {
+  it('finds each token that is not higher than all earlier ones, comparing them as numbers', () => {
     const spans = [9, 10, 10, 8, 11].map((token, index) => won(token, index))
     expect(tokenRegressions(spans).map(({ token }) => token)).toEqual([10n, 8n])
   })
 
-  it('accepts that two candidates that campaigned at the same time report their wins in either order', () => {
+  it('lets concurrent candidates report their wins in either order', () => {
     expect(tokenRegressions([won(5, 10), won(4, 12, 3)])).toEqual([])
     expect(tokenRegressions([won(5, 10), won(4, 12, 11)])).toHaveLength(1)
   })

@@ -1,11 +1,13 @@
-/** When the processes of one machine led, as they reported it: whether two led at once, and whether a token fell. */
+/**
+ * Checks the leaderships that the processes of one machine reported for overlaps and for tokens that did not increase.
+ */
 
 /** The monotonic clock that all processes of a machine share, in ms. */
 export function monotonicMs(): number {
   return Number(process.hrtime.bigint()) / 1e6
 }
 
-/** The time in which a process could claim to lead. */
+/** A period in which a process considered itself the leader. */
 export interface LeadershipSpan {
   readonly pid: number
   readonly from: number
@@ -15,7 +17,7 @@ export interface LeadershipSpan {
   readonly since?: number
 }
 
-/** How long two processes or more led at once: one figure for each time that it happened, in ms. */
+/** Returns the length in ms of each period in which two or more processes led at the same time. */
 export function overlapsMs(spans: readonly LeadershipSpan[]): number[] {
   const changes = spans
     .filter(({ from, until }) => from < until)
@@ -39,14 +41,14 @@ export function overlapsMs(spans: readonly LeadershipSpan[]): number[] {
   return overlaps
 }
 
-/** How long two processes or more led at once, in ms. */
+/** Returns the total time in ms in which two or more processes led at the same time. */
 export function overlapMs(spans: readonly LeadershipSpan[]): number {
   return overlapsMs(spans).reduce((total, ms) => total + ms, 0)
 }
 
 /**
- * The leaderships of one election whose token is not above that of an earlier one. Of two candidates that campaigned at
- * the same time, the one with the lower token may report its win last.
+ * Returns the leaderships of one election whose token is not higher than that of an earlier leadership. Concurrent
+ * campaigns are exempt, because the winner with the lower token may report its win last.
  */
 export function tokenRegressions<Span extends LeadershipSpan>(spans: readonly Span[]): Span[] {
   const sorted = spans.filter(({ token }) => token !== undefined).toSorted((a, b) => a.from - b.from)

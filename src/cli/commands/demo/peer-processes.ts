@@ -1,4 +1,4 @@
-/** Peers for a demonstration or a measurement: Node.js processes that end with this one, even if it is killed. */
+/** Runs peers for a demo or a measurement as child processes that end with this process, even if it is killed. */
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { randomUUID } from 'node:crypto'
@@ -13,7 +13,7 @@ const stderrCharactersMax = 4096
 export interface PeerExit {
   readonly code: number | null
   readonly signal: NodeJS.Signals | null
-  /** The end of what the peer wrote there, or why it could not be started. */
+  /** The tail of the peer's stderr, or the reason why it could not be started. */
   readonly stderr: string
 }
 
@@ -24,16 +24,16 @@ export interface PeerCallbacks<Message> {
 }
 
 export class PeerProcesses {
-  /** Removed at the end. */
+  /** A temporary directory that is removed on close. */
   readonly folder: string
   readonly #script: string
   readonly #watchdog: Watchdog
   readonly #running = new Map<ChildProcess, Promise<void>>()
 
   /**
-   * `script`: the file that each peer runs. It gets its configuration as the first message, and must end when its channel
-   * is closed. A stopped process cannot do that: the watchdog kills it.
-   * @throws INVALID_OPTIONS if the folder cannot be made
+   * `script` is the file that each peer runs. It receives its configuration as the first message, and must exit when
+   * its IPC channel closes. A stopped process cannot do that, so the watchdog kills it.
+   * @throws INVALID_OPTIONS if the directory cannot be created
    */
   constructor(command: 'demo' | 'compare', script: string) {
     this.#script = script
@@ -48,7 +48,7 @@ export class PeerProcesses {
   }
 
   start<Message>(config: object, { message, exited }: PeerCallbacks<Message>): ChildProcess {
-    // A process group of its own: Ctrl-C reaches this process only.
+    // The peer gets its own process group, so that Ctrl-C reaches only this process.
     const child = fork(this.#script, { stdio: ['ignore', 'ignore', 'pipe', 'ipc'], detached: true })
     let stderr = ''
     child.stderr?.setEncoding('utf8').on('data', (text: string) => {
@@ -63,14 +63,14 @@ export class PeerProcesses {
         resolve()
       }
       child.once('close', (code, signal) => end({ code, signal, stderr }))
-      // A message to a peer that has just ended fails as well, which needs no answer.
+      // This also fires when a message is sent to a peer that has just exited, which can be ignored.
       child.on('error', (error) => {
         if (child.pid === undefined) end({ code: null, signal: null, stderr: error.message })
       })
     })
     this.#running.set(child, closed)
     this.#watch()
-    // Sent after the watchdog knows the peer, so no peer that outlives this process makes the folder again.
+    // The watchdog must know the peer first. Otherwise a peer that outlives this process could recreate the directory.
     child.send(config)
     return child
   }

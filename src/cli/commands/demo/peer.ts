@@ -54,7 +54,7 @@ async function obey(command: PeerCommand, backend: RaftBackend): Promise<void> {
     case 'campaign': {
       const { election: name, exclusivity, ledger } = command
       election = createElection({ name, backend, exclusivity, logger: false })
-      // The demo pauses leaders past their lease, and they campaign again when they wake.
+      // The demo pauses leaders until their lease has expired. They should campaign again when they resume.
       await election.lead((won) => lead(won, ledger), {
         onError: (error) => (isMandateError(error, 'LEADERSHIP_LOST') ? 'retry' : 'stop'),
       })
@@ -83,14 +83,14 @@ async function obey(command: PeerCommand, backend: RaftBackend): Promise<void> {
 
 async function lead(won: Leadership, ledger: string): Promise<void> {
   const token = won.token.toString()
-  // First of all, because a takeover is measured to this event.
+  // This event is sent first, because it marks the end of the measured takeover.
   send({ event: 'leads', token })
   leadership = won
   let valid: Validity | null = null
   const isValid = (): boolean => {
     const before = monotonicMs()
     if (!won.isValid()) return false
-    // The span may be too short, but never too long.
+    // The clock is read so that the span may be too short, but never too long.
     valid = { from: valid?.from ?? monotonicMs(), until: before }
     return true
   }

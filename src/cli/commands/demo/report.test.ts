@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { nextCommands } from './report.ts'
 
-it('names the command as it was started: a file of a clone, or the installed command', () => {
+it('suggests commands in the form in which the demo was started, from a clone or installed', () => {
   expect(nextCommands('/clone/bin/mandate.js', '/clone')).toContain('\n  node bin/mandate.js demo ')
   expect(nextCommands('/usr/bin/mandate', '/clone')).toContain('\n  mandate demo ')
 })

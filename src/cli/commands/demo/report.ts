@@ -6,7 +6,7 @@ import { table } from '../../terminal/table.ts'
 import type { LedgerCount } from './audit.ts'
 import type { Step, StepName } from './result.ts'
 
-/** From the fault to the next leader. */
+/** A takeover lasts from the fault until the next leader is elected. */
 export interface Takeover {
   readonly cause: string
   readonly from: string
@@ -35,7 +35,7 @@ export function inMs(ms: number): string {
   return `${ms.toFixed(ms < 100 ? 1 : 0)} ms`
 }
 
-/** Tokens count from the clock, so those of one demo differ in the last digits only. */
+/** Tokens are derived from the clock, so within one demo they differ only in their last digits. */
 export function shortToken(token: string): string {
   return token.slice(-5)
 }
@@ -72,7 +72,9 @@ export function ledgerLine({ lines, duplicates, gaps, refused }: LedgerCount): s
   return `${lines} lines, ${duplicates} duplicates, ${gaps} gaps, ${refused} refused`
 }
 
-/** Commands to try next. `script`: the file that Node.js runs, which is in a clone or is the installed command. */
+/**
+ * Suggests commands to try next. `script` is the file that Node.js runs, either in a clone or as the installed command.
+ */
 export function nextCommands(script: string, cwd: string): string {
   const mandate = basename(script).endsWith('.js') ? `node ${relative(cwd, script)}` : 'mandate'
   const backend = 'raft://a@127.0.0.1:7401'

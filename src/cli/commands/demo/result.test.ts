@@ -17,7 +17,7 @@ const good: Omit<DemoResult, 'ok'> = {
 }
 const nobody = { from: null, to: null, fromToken: null, toToken: null, failoverMs: null }
 
-it('a good result breaks no promise', () => {
+it('a good result violates no guarantee', () => {
   expect(brokenPromises(good)).toEqual([])
 })
 
@@ -31,6 +31,6 @@ it.each<[string, Partial<DemoResult>]>([
   ['two leaders at once', { overlapMs: 0.001 }],
   ['a stale write that was not refused', { staleWriteRefused: false }],
   ['a process or file that is left', { leftover: 1 }],
-])('%s is one broken promise', (_, change) => {
+])('%s counts as one violation', (_, change) => {
   expect(brokenPromises({ ...good, ...change })).toHaveLength(1)
 })

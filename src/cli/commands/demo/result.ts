@@ -12,7 +12,7 @@ export interface Step {
   readonly to: string | null
   readonly fromToken: string | null
   readonly toToken: string | null
-  /** From the signal until the next leader reports that it leads; null if there is none. */
+  /** The time from the signal until the next leader reports that it leads, or null if there is no next leader. */
   readonly failoverMs: number | null
   readonly ok: boolean
   readonly detail: string
@@ -25,17 +25,17 @@ export interface DemoResult {
   readonly peers: number
   readonly timing: Timing
   readonly steps: readonly Step[]
-  /** In the order in which they were won. */
+  /** The tokens in the order in which they were granted. */
   readonly tokens: readonly string[]
   readonly ledger: LedgerCount
-  /** In time mode. In token mode two may lead at once, and the ledger refuses the older one. */
+  /** Only measured in time mode. In token mode leaders may overlap, and the ledger refuses the older one. */
   readonly overlapMs: number
   readonly staleWriteRefused: boolean
   /** How many processes and files the demo has left behind. */
   readonly leftover: number
 }
 
-/** A sentence for each broken promise. */
+/** Returns one sentence for each violated guarantee. */
 export function brokenPromises(result: Omit<DemoResult, 'ok'>): string[] {
   const { steps, tokens, ledger, overlapMs, leftover } = result
   const broken = steps.filter(({ ok }) => !ok).map(({ step, detail }) => `${step}: ${detail}`)

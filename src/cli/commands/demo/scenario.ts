@@ -1,4 +1,4 @@
-/** The demo without a user: the same faults in both modes, each with its expected result. */
+/** The scripted demo, which injects the same faults in both modes and checks the result of each. */
 import { mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -17,7 +17,7 @@ export interface ScenarioOptions {
   readonly cluster: DemoCluster
   readonly exclusivity: Exclusivity
   readonly onStep: (step: Step) => void
-  /** Gets a sentence about what happened besides the steps. */
+  /** Receives remarks on events other than the steps. */
   readonly onNote: (text: string) => void
 }
 
@@ -37,7 +37,7 @@ type Outcome = Partial<Step> & { readonly detail: string }
 
 const TRIES = 3
 const SETTLE_MAX_MS = 10_000
-/** Before each step, so that every leader writes some lines and a reader can follow. */
+/** A pause before each step, so that every leader writes some lines and the user can follow the output. */
 const WORK_MS = 200
 
 const nobody = { from: null, to: null, fromToken: null, toToken: null, failoverMs: null }
@@ -85,7 +85,7 @@ export class Scenario {
     }
   }
 
-  /** `act` gives undefined if the leadership ended by itself, as it may on a busy machine: then it is called again. */
+  /** `act` returns undefined if the leadership expired by itself, as it may on a busy machine. It is then retried. */
   async #step(step: StepName, act: () => Promise<Outcome | undefined>): Promise<boolean> {
     const { exclusivity, onStep, onNote } = this.#options
     let outcome: Outcome | undefined

@@ -11,7 +11,7 @@ import { TEST_ELECTION } from './test-election.ts'
 import { describeUrl } from '../../../url/kinds.ts'
 import { advice } from '../../diagnosis/advice.ts'
 
-/** The messages AuthenticationOk and ReadyForQuery of PostgreSQL. */
+/** PostgreSQL's AuthenticationOk and ReadyForQuery messages. */
 const LOGGED_IN = Buffer.from('5200000008000000005a0000000549', 'hex')
 
 it('does not wait beyond its time limit for the facts of a store', async () => {
@@ -38,7 +38,7 @@ it('a release that was refused is a problem', async () => {
   expect(check).toMatchObject({ ok: false, found: expect.stringContaining('no update') })
 })
 
-it('shows the warning of a store that elects all the same', async () => {
+it("shows a store's warning even though the test election succeeds", async () => {
   const failure = { during: 'listening', error: new Error('behind a pooler') }
   const check = await elects(memory({ space: memorySpace() }), undefined, '', () => failure)
   expect(check).toMatchObject({ ok: true, found: expect.stringContaining('behind a pooler') })
@@ -51,7 +51,7 @@ it('waits for the lease of an earlier test election', async () => {
   const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
   onTestFinished(() => limits.mockRestore())
   const checking = elects(memory({ space }), undefined, '', () => undefined)
-  // One limit for each campaign, and one for the question between them.
+  // Each of the two campaigns has a time limit, and so has the read between them.
   await expect.poll(() => limits.mock.calls, { timeout: 30_000 }).toHaveLength(3)
   await earlier.close()
   expect(await checking).toMatchObject({ ok: true })
@@ -61,12 +61,12 @@ it.each([
   ['etcd', ['3.3.25', '3.4.3', '3.4.30', '3.5.1', '3.5.12'], ['3.4.31', '3.5.13', '3.5.20', '3.6.0']],
   ['postgres', ['9.6.24', '12.3'], ['13.0', '15.8 (Debian 15.8-0+deb12u1)']],
   ['mysql', ['5.5.62', '5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
-])('tells the versions of %s that are too old', (store, old, recent) => {
+])('recognizes the versions of %s that are too old', (store, old, recent) => {
   const description = describeUrl(`${store}://127.0.0.1`, '/', [])!
   expect([...old, ...recent].filter((told) => !versionCheck(description, told).ok)).toEqual(old)
 })
 
-it('waits for a store that lets nobody win after its start', async () => {
+it('waits for a store that refuses to elect right after it has started', async () => {
   const limits = vi.spyOn(AbortSignal, 'timeout').mockReturnValueOnce(AbortSignal.abort())
   onTestFinished(() => limits.mockRestore())
   const failure: BackgroundFailure = {

@@ -16,7 +16,7 @@ const LONG_LEASE_FIX =
   'a peer of a fixed list has no such limit: add its --self. Other replicas need a shorter lease, ' +
   'or this --lease on each `mandate peer` and each replica with `discover`'
 
-/** Wins and resigns a test election. With a name, it only reads that election. */
+/** Wins and resigns a test election. If `name` is given, it only reads that election. */
 export async function elects(
   backend: Backend<Guarantee>,
   name: string | undefined,
@@ -37,17 +37,18 @@ export async function elects(
     else await (await win(election, leaseMs, signal, isQuiet)).resign()
     const tookMs = Math.round(performance.now() - startMs)
     await election.close()
-    // `resign()` and `close()` never reject. They may need other rights than a first win.
+    // `resign()` and `close()` never reject, so look for a background failure. They may need more permissions than a
+    // win.
     const failure = lastFailure()
     if (failure?.activity === 'release' || failure?.activity === 'close-session')
       return failed('backend', failure.error)
     const done = isOnlyRead ? `'${election.name}' can be read` : 'a test election was won and released'
-    // A store may elect, and still warn: of a pooler, for example. The peers of a cluster have their own check.
+    // A store may work and still cause a warning, for example about a pooler. Embedded peers have their own check.
     const isWarned = failure !== undefined && !hasStatus(backend)
     const warning = isWarned ? `\nwarning of the backend: ${readable(failure.error)}` : ''
     return good('backend', `${done} in ${tookMs} ms${warning}`)
   } catch (error) {
-    // A campaign outlasts failures, such as a full disk. So only its time limit ends it.
+    // A campaign retries failures such as a full disk until its time limit, so report the last failure as the cause.
     const { error: cause } = lastFailure() ?? {}
     const isOutlasted = isMandateError(error, 'CANCELLED') && !hasStatus(backend)
     if (isOutlasted && cause !== undefined && !isMandateError(cause, 'INVALID_OPTIONS'))
@@ -66,16 +67,16 @@ export async function elects(
   }
 }
 
-/** The job may have rights that the test lacks. */
+/** The user's role may be allowed to use its own elections but not the test election. */
 function forbiddenTest(error: MandateError<'FORBIDDEN'>): Check {
   const subject = `the test election '${TEST_ELECTION}' is forbidden`
   const fix = 'if your permissions cover only some elections, pass one: mandate doctor NAME'
-  // Later lines show how to grant the rights for the test election, which the job does not need.
+  // The remaining lines explain how to grant access to the test election, which the application does not need.
   const [found] = error.message.split('\n')
   return bad('backend', `${subject}: ${found}`, fix)
 }
 
-/** Waits a lease if an earlier `doctor` could not release the election, or if the store was just started. */
+/** Campaigns, and waits for one more lease if an earlier `doctor` failed to release or the store has just started. */
 async function win(
   election: Election<Guarantee>,
   leaseMs: number,

@@ -7,10 +7,10 @@ import { damageIn, validityOf, type CertificateList } from '../../../system/tls/
 import { readCredential } from '../../../system/tls/credential-files.ts'
 
 const DAY_MS = 86_400_000
-/** Enough to notice it, and to renew the certificate. */
+/** A certificate that expires within this time is reported, which leaves enough time to renew it. */
 const SOON_MS = 14 * DAY_MS
 
-/** One check for each file that the backend names. */
+/** Returns one check for each certificate file in the backend's settings. */
 export async function certificates(description: BackendDescription): Promise<readonly Check[]> {
   const doctor = backendKind(description)?.doctor
   const tls = 'tls' in description && typeof description.tls === 'object' ? description.tls : {}
@@ -22,7 +22,7 @@ export async function certificates(description: BackendDescription): Promise<rea
   ]
 }
 
-/** The check of the backend reports credentials that cannot be used. */
+/** Checks the client certificate. Unusable credentials are left to the `backend` check, which reports them. */
 async function ofClient(description: BackendDescription): Promise<readonly Check[]> {
   const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
   try {

@@ -9,11 +9,11 @@ import { bad, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import { peersCheck } from '../../diagnosis/peers.ts'
 
-/** The share of the log's limit at which it is reported. */
+/** A log is reported once it has reached this fraction of its limit. */
 const LOG_SHARE = 0.8
-/** A status takes this many round trips: to connect, for TLS, to greet and to ask. */
+/** The round trips of one status request: connecting, the TLS handshake, the greeting and the request itself. */
 const ROUND_TRIPS = 4
-/** A follower of Raft also asks its leader, which confirms the quorum. */
+/** A Raft follower needs two more, because it asks its leader, which confirms the quorum. */
 const RAFT_ROUND_TRIPS = 6
 const LOOKS = 3
 
@@ -30,7 +30,7 @@ export async function clusterChecks(
   }
   const report = reportOf(backend, view, undefined, Date.now())
   const { peers = [] } = report.cluster ?? {}
-  // Otherwise the time-out of a silent peer, or of one that asks for a quorum, was measured.
+  // If a peer is silent or waits for a quorum, the measured time is a timeout rather than a round trip.
   const isTimed =
     view.silent.length === 0 &&
     peers.every(({ reachable }) => reachable) &&
@@ -45,7 +45,7 @@ export async function clusterChecks(
   return { checks, running: view.answers.map(({ peer }) => peer) }
 }
 
-/** The list of this process may still name a peer that was removed. */
+/** Keeps only current members, because this process's peer list may still name a peer that was removed. */
 function withMembers(view: ClusterView, members: readonly PeerReport[]): ClusterView {
   const isMember = ({ peer }: { readonly peer: string }): boolean => members.some(({ id }) => id === peer)
   return { ...view, answers: view.answers.filter(isMember), silent: view.silent.filter(isMember) }

@@ -1,4 +1,4 @@
-/** `mandate doctor [NAME]`: what is wrong with this machine and its backend, and what to do. */
+/** `mandate doctor [NAME]`: finds problems with this machine and its backend, and suggests fixes. */
 import { idOf } from '../../diagnosis/peer-lists.ts'
 import type { BackgroundFailure } from '../../../contract/backend.ts'
 import { timingPresets } from '../../../lease/timing.ts'
@@ -45,7 +45,7 @@ export async function doctor(context: CommandContext): Promise<number> {
     endpoints(description),
     backendChecks(context, description, name, termsOf(resolved, description)),
   ])
-  // A check may quote the error of another program.
+  // A check may quote another program's error, which may contain secrets.
   const checks = [drained(context.env), ...found.flat(), timesOfRun(resolved, description)]
     .filter((check) => check !== undefined)
     .map((check) => ({ ...check, found: hideSecrets(check.found) }))
@@ -55,7 +55,7 @@ export async function doctor(context: CommandContext): Promise<number> {
   return ok ? exitCode.done : exitCode.negative
 }
 
-/** Only a warning, because the settings may be those of `serve` or `peer`. */
+/** Warns if `run` would refuse these settings. It is not a problem, because they may be meant for `serve` or `peer`. */
 function timesOfRun(resolved: Resolved, description: BackendDescription): Check | undefined {
   try {
     checkTimes(resolved, description)
@@ -65,7 +65,7 @@ function timesOfRun(resolved: Resolved, description: BackendDescription): Check 
   }
 }
 
-/** A Role or SQL statements stand below the table, so that they can be copied. */
+/** Multi-line details, such as a Role or SQL statements, are printed below the table so that they can be copied. */
 function printChecks(checks: readonly Check[]): void {
   const rows = checks.map(({ name, ok, found, fix }) => [
     ...[name, ok ? 'ok' : 'PROBLEM'],
@@ -93,7 +93,7 @@ async function backendChecks(
     })
     try {
       const { heartbeatMs } = { ...timingPresets.default, ...backend.timing }
-      // Before the test election, whose end closes the connections.
+      // This runs before the test election, because closing that election closes the connections.
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
       const checks = [
@@ -110,7 +110,7 @@ async function backendChecks(
       if (dataDir === undefined) return checks
       const peer =
         isEmbedded(description) && description.discover === undefined ? description.self : undefined
-      // The id of an unnamed cluster begins with `~`. The log leaves that out.
+      // The id of an unnamed cluster begins with `~`, but the log stores it without that prefix.
       const cluster = String(Reflect.get(backend, 'clusterId')).replace(/^~/, '')
       const mayBe = (other: string): boolean => isEmbedded(description) && idOf(description).mayBe(other)
       const disk = [

@@ -1,4 +1,7 @@
-/** A process talks to one endpoint of etcd or ZooKeeper. Those of several clusters would elect a leader each, unnoticed. */
+/**
+ * Checks that all etcd or ZooKeeper endpoints belong to one cluster. A process talks to only one endpoint, so several
+ * clusters would each elect a leader without anyone noticing.
+ */
 import type { BackendDescription } from '../../../url/description.ts'
 import { backendKind } from '../../../url/kinds.ts'
 import { bad, good, type Check } from '../../diagnosis/check.ts'
@@ -6,7 +9,7 @@ import { backendFrom } from '../../../url/backend-from.ts'
 
 const ANSWER_MS = 3000
 
-/** Undefined if all endpoints answer for one cluster, or if none answers. */
+/** Returns undefined if all endpoints answer and belong to one cluster, or if none answers. */
 export async function endpoints(description: BackendDescription): Promise<Check | undefined> {
   const kind = backendKind(description)
   const servers = [...new Set(kind?.servers?.(description))]
@@ -15,7 +18,7 @@ export async function endpoints(description: BackendDescription): Promise<Check 
   const singles = servers.map((server) => cluster.withOnly(description, server))
   const ask = () => Promise.all(singles.map((single) => scopeAt(single).catch(() => undefined)))
   const first = await ask()
-  // On a busy machine, loading the client can take all the time of the first question.
+  // On a busy machine, loading the client can use up the first request's time limit, so try again.
   const scopes = first.includes(undefined) ? await ask() : first
   const clusters = new Set(scopes.filter((scope) => scope !== undefined)).size
   const silent = servers.filter((_, place) => scopes[place] === undefined)
@@ -34,7 +37,7 @@ export async function endpoints(description: BackendDescription): Promise<Check 
 }
 
 async function scopeAt(description: BackendDescription): Promise<string> {
-  // The check `backend` reports failures.
+  // Failures are ignored here because the `backend` check reports them.
   const backend = await backendFrom(description, {
     onBackgroundFailure: () => undefined,
     warn: () => undefined,

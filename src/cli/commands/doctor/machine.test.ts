@@ -27,7 +27,7 @@ it('a relative drain folder is a problem', () => {
   expect(fix).toContain('absolute path')
 })
 
-it('a damaged log is a problem, and so is a missing one whose peer runs', async () => {
+it('reports a damaged log, and a missing log whose peer is running', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   expect(await storedLog(folder)).toMatchObject({ ok: true, found: expect.stringContaining('has no log') })
@@ -43,7 +43,7 @@ it('a damaged log is a problem, and so is a missing one whose peer runs', async 
   expect(await storedLog(folder)).toMatchObject({ ok: false, found: expect.stringContaining('is damaged') })
 })
 
-it('a log is a problem if it belongs to another peer or cluster, was cut back, or was deleted', async () => {
+it('reports a log that belongs to another peer or cluster, was truncated, or was deleted', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(dataDir, { recursive: true }))
   const own = { dataDir, ...owner }
@@ -73,7 +73,7 @@ it('a log is a problem if it belongs to another peer or cluster, was cut back, o
   expect((await storedLog(dataDir, owner))?.found).toContain('was deleted')
 })
 
-it('a replica with discover has a problem if its log is gone', async () => {
+it('reports the deleted log of a replica that uses discovery', async () => {
   const dataDir = mkdtempSync(join(tmpdir(), 'mandate-doctor-'))
   onTestFinished(() => rmSync(dataDir, { recursive: true }))
   const folder = await openReplicaFolder(dataDir)

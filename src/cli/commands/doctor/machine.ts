@@ -16,18 +16,18 @@ import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import type { Environment } from '../../config/read-settings.ts'
 
-/** Slewing moves a clock by at most 0.5 ms a second. */
+/** A larger change within a second is a step, because slewing moves a clock by at most 0.5 ms per second. */
 const CLOCK_STEP_MS = 5
 const WATCH_MS = 1000
 const READINGS = 20
 const lostDisk = 'check the disk; see "A lost disk" in docs/backends/raft.md'
-/** Each connection takes one, and a process may have thousands of clients. */
+/** Each connection needs a file descriptor, and a process may have thousands of clients. */
 const DESCRIPTORS_MIN = 1024
-/** For a log at its default limit, while it is replaced by a snapshot. */
+/** Enough space to replace a log at its default size limit with a snapshot. */
 const FREE_MIN_MIB = 512
 const WRITES = 20
 
-/** Whether another program sets the wall clock while this one looks. */
+/** Watches the wall clock for a second to see whether another program steps it. */
 export async function clock(): Promise<Check> {
   const before = clockOffsetMs()
   await pause(WATCH_MS)
@@ -37,7 +37,10 @@ export async function clock(): Promise<Check> {
   return bad('clock', `it jumped by ${movedMs} ms within a second`, fix)
 }
 
-/** By how much the wall clock is ahead of the steady one. A pause between two readings must not look like a step. */
+/**
+ * Returns how far the wall clock is ahead of the monotonic one. It uses the fastest of several readings, so that a
+ * pause of this process does not look like a step.
+ */
 export function clockOffsetMs(wallMs = () => Date.now(), steadyMs = () => performance.now()): number {
   let best = { offsetMs: 0, tookMs: Infinity }
   for (let reading = 0; reading < READINGS; reading++) {
@@ -80,8 +83,8 @@ export async function diskSpace(dataDir: string): Promise<Check> {
 }
 
 /**
- * Only reads, so the peer may be running. `fsyncTime` reports a log that cannot be opened. `owner` is absent for a
- * replica with `discover`.
+ * Checks the stored log. It only reads, so the peer may be running. A log that cannot be opened is reported by
+ * `fsyncTime`. `owner` is undefined for a replica that uses `discover`.
  */
 export async function storedLog(
   dataDir: string,
@@ -95,7 +98,7 @@ export async function storedLog(
   } catch (error) {
     return failed('data', error)
   }
-  // A replica with `discover` has a folder for the log of its cluster.
+  // A replica that uses `discover` keeps its log in a subdirectory named after its cluster.
   const names = await readdir(dataDir).catch((error: unknown) =>
     (error as NodeJS.ErrnoException).code === 'EACCES' ? undefined : [],
   )
@@ -118,7 +121,7 @@ export async function storedLog(
   if (file === undefined) return undefined
   try {
     const contents = await readLog(file.fd, path)
-    // A peer that runs may have compacted its log since the mark was read.
+    // A running peer may have compacted its log since the mark was read, so the mark is read again.
     const missing = Math.min(missingBytes(mark, contents), missingBytes(readMark(path), contents))
     if (missing > 0) return bad('data', `${path} was truncated: its last ${missing} bytes are lost`, lostDisk)
     const [first] = contents.records
@@ -144,11 +147,11 @@ function damagedMemos(path: string): Check | undefined {
   }
 }
 
-/** A peer answers after its write is durable, so a heartbeat must be longer. */
+/** A peer replies only once its write is durable, so a write must take less time than a heartbeat. */
 export async function fsyncTime(dataDir: string, heartbeatMs: number): Promise<Check> {
   let durations: readonly number[]
   try {
-    // After one start with sudo the log belongs to root.
+    // If the peer was ever started with sudo, the log belongs to root.
     const log = join(dataDir, 'log')
     if (existsSync(log)) await access(log, constants.R_OK | constants.W_OK)
     durations = await timeWrites(existing(dataDir))
@@ -188,7 +191,7 @@ async function timeWrites(folder: string): Promise<readonly number[]> {
   }
 }
 
-/** The folder itself, or the one in which it will be created. */
+/** Returns the directory itself, or its nearest existing ancestor. */
 function existing(path: string): string {
   return existsSync(path) ? path : existing(dirname(path))
 }

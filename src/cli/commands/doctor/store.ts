@@ -1,4 +1,4 @@
-/** Checks what a store says about itself. */
+/** Checks the facts that a store reports about itself, such as its version and its clock. */
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import type { StoreFacts } from '../../../contract/store-facts.ts'
 import type { BackendDescription } from '../../../url/description.ts'
@@ -7,7 +7,7 @@ import { bad, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import { backendKind } from '../../../url/kinds.ts'
 
-/** More than the seconds of an HTTP date, and of a slow answer. */
+/** This allows for a slow response, and for HTTP dates being precise only to the second. */
 const CLOCK_OFF_MS = 5000
 
 export function versionCheck(description: BackendDescription, told: string): Check {
@@ -18,7 +18,7 @@ export function versionCheck(description: BackendDescription, told: string): Che
     : good('version', found)
 }
 
-/** Only informs, because a pool that fills the limit at its peak may be idle now. */
+/** This check never fails, because a pool that reaches the limit at its peak may be idle right now. */
 function connectionsCheck({ login, open, limit }: NonNullable<StoreFacts['connections']>): Check {
   const role = `the role ${JSON.stringify(login)}`
   if (limit === null) return good('connections', `${role} has no limit of its own, and uses ${open}`)
@@ -31,7 +31,7 @@ export async function storeChecks(description: BackendDescription): Promise<read
   const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
   const asking = backendKind(description)?.doctor?.facts?.(description, signal)
   if (asking === undefined) return []
-  // The SQL clients take no signal.
+  // The SQL clients ignore abort signals, so the wait has to be bounded here.
   const facts = await settledOrAborted(asking, signal).catch(() => undefined)
   const { version: told, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
   const checks = told === undefined ? [] : [versionCheck(description, told)]

@@ -12,7 +12,7 @@ it("leaves the label of the leader's pod alone", () => {
   expect(forDoctor(given)).toEqual({ type: 'kubernetes', namespace: 'jobs' })
 })
 
-it('only reads a Lease that the job uses, and as root a folder that is missing', () => {
+it('only reads if the application uses the same Lease, or if root would create a missing directory', () => {
   expect(electionToRead({ type: 'kubernetes', lease: 'billing' })).toBe('billing')
   expect(electionToRead({ type: 'kubernetes' })).toBeUndefined()
   const missing = { type: 'local', url: `local://${tmpdir()}/mandate-missing` } as const

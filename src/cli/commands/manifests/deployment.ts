@@ -1,4 +1,4 @@
-/** The Deployment, with the program under `mandate run`, beside `mandate serve`, or by itself. */
+/** Generates the Deployment. The program runs under `mandate run`, beside `mandate serve`, or on its own. */
 import { yamlName } from '../../../backends/kubernetes/role.ts'
 import type { ManifestPlan } from './plan.ts'
 
@@ -35,7 +35,7 @@ ${containersOf[plan.shape](plan)}
 
 function runContainers(plan: ManifestPlan): string {
   const { name, image, command, preset, probes } = plan
-  // The default grace of `run` is as long as the lease of this preset.
+  // The default grace period of `run` is as long as this preset's whole lease, so it has to be shortened.
   const grace = preset === 'fast' ? ['--grace', '200ms'] : []
   const http = probes ? ['--http', ':4040'] : []
   const args = ['run', name, ...http, ...grace, '--', ...command.map(keepDollars)].map(quoted).join(', ')
@@ -126,12 +126,15 @@ const hardening = `          securityContext:
             readOnlyRootFilesystem: true
             capabilities: { drop: ['ALL'] }`
 
-/** In single quotes of YAML, only the quote itself is special. */
+/** In a single-quoted YAML string, only the quote itself needs escaping. */
 function quoted(text: string): string {
   return `'${text.replaceAll("'", "''")}'`
 }
 
-/** Kubernetes reads `$$` as `$`. The forms `$$(NAME)`, `$$NAME` and `$$$$` are already written for Kubernetes, and stay. */
+/**
+ * Escapes `$$`, which Kubernetes would reduce to `$`. The forms `$$(NAME)`, `$$NAME` and `$$$$` are already escaped for
+ * Kubernetes, and are left alone.
+ */
 function keepDollars(word: string): string {
   return word.replaceAll(/(?<!\$)\$\$(?![$({\w])/g, (dollars) => dollars + dollars)
 }

@@ -22,7 +22,7 @@ export function objectsFor(plan: ManifestPlan): readonly ManifestFile[] {
   return files.map(({ file, text }) => ({ file, text: `${text.trim()}\n` }))
 }
 
-/** For kustomize. `kubectl apply -f` does not take it. */
+/** This file is only for kustomize, because `kubectl apply -f` rejects it. */
 export function kustomizationFor(plan: ManifestPlan): ManifestFile {
   const list = objectsFor(plan).map(({ file }) => `  - ${file}`)
   const head = 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization\nresources:\n'

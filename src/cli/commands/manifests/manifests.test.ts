@@ -9,7 +9,7 @@ const deployed = fileURLToPath(new URL('../../../../deploy', import.meta.url))
 const asked = (flags: Record<string, string | boolean> = {}, name = 'billing') =>
   planOf({ flags, operands: [name], wrapped: [], env: {}, cwd: '/', inbox: undefined })
 
-/** The options with which `deploy/` was written. A change at either place shows in the other. */
+/** The options that generated the files in `deploy/`. The test fails if the files or the generator change. */
 const folders = {
   run: { probes: true, service: true, events: true, 'flow-schema': true },
   sidecar: { service: true, events: true, 'flow-schema': true, sidecar: true },
@@ -32,7 +32,7 @@ describe('the objects', () => {
   const objects = (flags: Record<string, string | boolean>) =>
     objectsFor(asked(flags)).map(({ text }) => parse(text) as Record<string, never>)
 
-  it('name the election, the namespace and each other', () => {
+  it('refer to the election, the namespace and each other', () => {
     const all = objects({
       namespace: 'jobs',
       image: 'r.example:5000/billing:1.4',
@@ -52,7 +52,7 @@ describe('the objects', () => {
     expect(JSON.stringify(all[3])).toContain('k8s://jobs?preset=fast')
   })
 
-  it('name what YAML 1.1 reads as something else, such as a number, a truth value or nothing', () => {
+  it('quote names that YAML 1.1 would read as a number, a boolean or null', () => {
     for (const [name, namespace] of [
       ['no', '2024'],
       ['null', '0x1f'],
@@ -91,7 +91,7 @@ describe('the objects', () => {
     }
   })
 
-  it('escape the process id of a shell, and keep the syntax of Kubernetes', () => {
+  it("escape a shell's $$, and leave Kubernetes' own escapes alone", () => {
     const all = objects({ command: `sh -c 'echo $$ $HOME $(POD_NAME) $$(date) $$HOME $$$$'` })
     expect(JSON.stringify(all)).toContain('"echo $$$$ $HOME $(POD_NAME) $$(date) $$HOME $$$$"')
   })
@@ -136,13 +136,13 @@ describe('deploy/Dockerfile', () => {
     expect(copies.filter((path) => !allowed.includes(`!${path}`))).toEqual([])
   })
 
-  it('is built with a Node that lets `mandate run` be the first process of a container', () => {
+  it('uses a Node.js version on which `mandate run` can be PID 1', () => {
     const majors = lines.flatMap((line) => /^FROM node:(\d+)/.exec(line)?.[1] ?? [])
     expect(majors.map(Number).every((major) => major >= 24)).toBe(true)
   })
 })
 
-it('takes a command in the form of a Dockerfile', () => {
+it('accepts a command as a JSON array, as in a Dockerfile', () => {
   expect(asked({ command: '["node","my job.js", "-v"]' }).command).toEqual(['node', 'my job.js', '-v'])
 })
 

@@ -1,4 +1,4 @@
-/** `mandate manifests NAME`: what an election needs on Kubernetes, as YAML for `kubectl apply -f -`. */
+/** `mandate manifests NAME`: prints the Kubernetes objects for an election, as YAML for `kubectl apply -f -`. */
 import { existsSync } from 'node:fs'
 import { readFile, writeFile } from 'node:fs/promises'
 import { join, resolve } from 'node:path'
@@ -20,7 +20,7 @@ import { manifestSettings } from './settings.ts'
 import type { ValuesOf } from '../../config/read-settings.ts'
 import { invalidOption } from '../../../input/invalid-option.ts'
 
-/** These flags often get their value from a variable of the shell, which may not be set. */
+/** These flags are often filled from a shell variable, which may be unset. */
 const DEFAULT_IF_EMPTY = ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset']
 
 export async function manifests(context: CommandContext): Promise<number> {
@@ -93,17 +93,17 @@ function valuesOf(context: CommandContext): ValuesOf<typeof manifestSettings> {
   return settingsOf(manifestSettings, { flags, env })
 }
 
-/** Quotes keep blanks together, as in a shell. A list in JSON is taken word by word, as in a Dockerfile. */
+/** Splits a command into words. Quotes group words as in a shell, and a JSON array is read as in a Dockerfile. */
 function commandOf(text: string): readonly string[] {
   const list = jsonIn(text)
   const isWord = (word: unknown): word is string => typeof word === 'string' && !holdsControl(word)
   if (Array.isArray(list) && list.length > 0 && list.every(isWord)) return list
   const quotes = /"([^"]*)"|'([^']*)'/g
   const words = text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? []
-  // A shell would take this backslash for an escape.
+  // A shell would treat this backslash as an escape, but this parser would not.
   if (/\\["' $]/.test(text.replace(quotes, (quoted) => (/^".*\\["$]/.test(quoted) ? quoted : '"'))))
     throw invalidOption('--command', text, `'a "b"' or "a b", because a backslash escapes nothing here`)
-  // A control character cannot be written in YAML like this.
+  // Control characters cannot be written in a single-quoted YAML string.
   if (words.length === 0 || holdsControl(text) || /["']/.test(text.replace(quotes, ''))) {
     throw invalidOption('--command', text, 'the program and its arguments, such as: node main.js')
   }
@@ -112,7 +112,10 @@ function commandOf(text: string): readonly string[] {
   )
 }
 
-/** Also true for a list that is not valid JSON. A word with blanks was quoted, and may be a script. */
+/**
+ * Whether the command uses shell syntax, or looks like an invalid JSON array. Words that contain spaces are skipped,
+ * because they were quoted and may be a script.
+ */
 export function isForShell(words: readonly string[]): boolean {
   const unquoted = words.filter((word, index) => !word.includes(' ') && words[index - 1] !== '-c')
   return (
@@ -132,7 +135,7 @@ async function writeAll(folder: string, files: readonly ManifestFile[]): Promise
   }
 }
 
-/** A file with this name may be the user's own. */
+/** Keeps a backup if the file exists with other content, because the user may have written it. */
 async function replace(path: string, text: string): Promise<void> {
   const before = await readFile(path).catch(() => undefined)
   if (before !== undefined && !before.equals(Buffer.from(text))) {

@@ -1,4 +1,4 @@
-/** The checked options of `mandate manifests`. */
+/** The validated options of `mandate manifests`. */
 import { MandateError } from '../../../errors.ts'
 import { invalidOption } from '../../../input/invalid-option.ts'
 
@@ -10,18 +10,18 @@ export interface ManifestPlan {
   readonly name: string
   readonly namespace: string
   /**
-   * `run`: the image holds the program and `mandate`. `sidecar`: `serve` runs beside the image of the program. `jobs`: the
-   * program runs on every replica, and elects with `mandate/jobs`.
+   * With `run`, one image contains both the program and `mandate`. With `sidecar`, `serve` runs in a second container.
+   * With `jobs`, the program runs on every replica and uses `mandate/jobs`.
    */
   readonly shape: Shape
   readonly jobs: readonly string[]
   readonly image: string
   /** The image of the sidecar. */
   readonly mandateImage: string
-  /** The command of `mandate run`. */
+  /** The command that `mandate run` starts. */
   readonly command: readonly string[]
   readonly replicas: number
-  /** Let `mandate run` answer a readiness probe, and with its metrics. The sidecar always does. */
+  /** Whether `mandate run` serves a readiness probe and metrics. The sidecar always does. */
   readonly probes: boolean
   readonly preset: Preset
   /** Label the pod of the leader, and add a Service that selects it. */
@@ -30,7 +30,7 @@ export interface ManifestPlan {
   readonly flowSchema: boolean
 }
 
-/** Names of Services have the strictest rule, and a suffix is added. */
+/** The name must be valid for a Service, which has the strictest rule, and leave room for a suffix. */
 const LABEL = /^[a-z]([-a-z0-9]*[a-z0-9])?$/
 const nameMax = 50
 
@@ -50,7 +50,7 @@ export function checkedNamespace(namespace: string): string {
   throw invalidOption('--namespace', namespace, "at most 63 lowercase letters, digits and '-'")
 }
 
-/** It is written into YAML without quotes. @throws INVALID_OPTIONS */
+/** The rule is strict because the image is written to YAML without quotes. @throws INVALID_OPTIONS */
 export function checkedImage(flag: string, image: string): string {
   if (image.length <= 500 && /^[a-zA-Z0-9]([-a-zA-Z0-9._:/@]*[a-zA-Z0-9])?$/.test(image)) return image
   throw invalidOption(`--${flag}`, image, 'the name of an image, such as billing:1.4')

@@ -3,7 +3,7 @@ import { memory } from '../../../backends/memory.ts'
 import { MandateError } from '../../../errors.ts'
 import { untilElected, type Candidacy } from './candidacy.ts'
 
-it('logs each cause once for which the store is unusable', async () => {
+it('logs each distinct failure of the store once', async () => {
   const causes = ['it does not answer: reset', 'it does not answer: refused', 'it does not answer: no TLS']
   const told: string[] = []
   const stop = new AbortController()

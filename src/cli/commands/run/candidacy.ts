@@ -1,4 +1,6 @@
-/** How `run` gets elected: it campaigns only while healthy, gives up after `--wait`, and waits for a store that is away. */
+/**
+ * The campaign of `run`. It campaigns only while healthy, gives up after `--wait`, and waits for an unavailable store.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { newFailures } from '../../../runtime/session/failures.ts'
@@ -12,7 +14,7 @@ import type { HeldLeadership } from './command-run.ts'
 import { reportLeader } from './leader-watch.ts'
 import type { RunLog } from './run-log.ts'
 
-/** Between two attempts to reach a store. */
+/** The delay between two attempts to reach the store. */
 const WHILE_AWAY_MS = 1000
 
 export interface Candidacy {
@@ -20,17 +22,17 @@ export interface Candidacy {
   readonly id: string
   readonly backend: Backend<Guarantee>
   readonly log: RunLog
-  /** Says why no candidate is elected. */
+  /** Explains why no candidate can be elected. */
   readonly quorum: QuorumWatch
-  /** Null: this candidate is always healthy. */
+  /** Null if there is no health check. */
   readonly health: HealthWatch | null
-  /** Undefined: forever. */
+  /** Undefined means no limit. */
   readonly waitMs: number | undefined
-  /** Whether to wait for a store that cannot be reached yet, as after the boot of a machine. */
+  /** Whether to wait for a store that is not reachable yet, for example after the machine has booted. */
   readonly waitsForStore: boolean
   readonly stop: AbortSignal
   campaign(signal: AbortSignal): Promise<HeldLeadership>
-  /** Called for each failure that is waited out. */
+  /** Called for each failure that is retried. */
   failed?(message: string): void
 }
 
@@ -55,7 +57,10 @@ export async function untilElected(
   }
 }
 
-/** `--wait 0s`. `skipped` gets the id of the leader. @throws the error of a store that cannot say who leads */
+/**
+ * Campaigns once, for `--wait 0s`. If another candidate leads, `skipped` is called with its id.
+ * @throws the store's error if the leader cannot be determined
+ */
 export async function tryOnce(
   { election, health }: { readonly election: Election<Guarantee>; readonly health: HealthWatch | null },
   options: CampaignOptions & { readonly signal: AbortSignal },
@@ -107,7 +112,7 @@ async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise
   }
 }
 
-/** Ends early when `stop` aborts. */
+/** Sleeps, but resolves early if `stop` aborts. */
 export function pauseUnless(stop: AbortSignal, ms: number): Promise<undefined> {
   return sleep(ms, undefined, { signal: stop }).catch(() => undefined)
 }

@@ -1,10 +1,10 @@
-/** The variables by which a command learns of its leadership. */
+/** The environment variables that tell the command about its leadership. */
 import type { HeldLeadership } from './command-run.ts'
 import type { CommandLine } from './guard-protocol.ts'
 
 /**
- * Our variables come last, so that an inherited value cannot win. An advisory leadership has no token: a command that needs
- * one fails, instead of writing without protection.
+ * Our variables override inherited ones. An advisory leadership sets no token, so that a command that needs one fails
+ * instead of writing unprotected.
  */
 export function withLeadership(
   {

@@ -13,7 +13,7 @@ function stall(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
-/** Starts every command, and keeps the messages that it received. */
+/** A fake guard that starts every command and records the messages that it receives. */
 class Guard {
   readonly heard: ToGuard[] = []
   #events: GuardEvents | undefined
@@ -33,10 +33,10 @@ class Guard {
   kill = (): void => undefined
 }
 
-test('a pause while the rest of the lease is read makes the command die earlier, never later', async () => {
+test('a pause while the lease is being read moves the kill earlier, never later', async () => {
   const guard = new Guard()
   const endsAt = performance.now() + leaseMs
-  /** Correct when it is read, and old when it is used, because the process was paused in between. */
+  /** Returns a value that is stale by the time it is used, as if the process had been paused in between. */
   const remainingMs = (): number => {
     const left = endsAt - performance.now()
     stall(50)
@@ -73,35 +73,38 @@ test.each([
   ['is renewed', leaseMs, 'start'],
   ['ends', 0, 'too little of the lease was left'],
   ['is interrupted by a stop', 500, 'stopped'],
-])('a command waits if it was elected on the rest of a lease, which %s', async (_, laterMs, outcome) => {
-  const guard = new Guard()
-  let leftMs = 500
-  const run = new CommandRun({
-    leadership: {
-      token: 1n,
-      remainingMs: () => leftMs,
-      lost: new Promise(() => undefined),
-      resign,
-      transfer,
-    },
-    command: { file: 'true', args: [], env: {} },
-    guard,
-    exclusivity: 'time',
-    leaseMs,
-    graceMs: 1000,
-    marginMs,
-    killSignal: 'SIGTERM',
-    log: { event: () => undefined, lost: () => undefined },
-  })
-  let reason: string | undefined
-  const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : end.is))
-  expect(guard.heard).toEqual([])
-  leftMs = laterMs
-  if (outcome === 'stopped') run.stop('SIGTERM')
-  await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
-  guard.tell({ type: 'gone' })
-  await ended
-})
+])(
+  'a command waits if the election was won with little left of a lease that then %s',
+  async (_, laterMs, outcome) => {
+    const guard = new Guard()
+    let leftMs = 500
+    const run = new CommandRun({
+      leadership: {
+        token: 1n,
+        remainingMs: () => leftMs,
+        lost: new Promise(() => undefined),
+        resign,
+        transfer,
+      },
+      command: { file: 'true', args: [], env: {} },
+      guard,
+      exclusivity: 'time',
+      leaseMs,
+      graceMs: 1000,
+      marginMs,
+      killSignal: 'SIGTERM',
+      log: { event: () => undefined, lost: () => undefined },
+    })
+    let reason: string | undefined
+    const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : end.is))
+    expect(guard.heard).toEqual([])
+    leftMs = laterMs
+    if (outcome === 'stopped') run.stop('SIGTERM')
+    await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
+    guard.tell({ type: 'gone' })
+    await ended
+  },
+)
 
 test.each([
   { jump: 'suspend', stepMs: 200, hasGrace: true },

@@ -1,8 +1,9 @@
 /**
- * One run of the command under a leadership: started by the guard, kept alive by new deadlines, and stopped in order.
+ * One run of the command under a leadership. The guard starts the command, this class keeps extending its deadline, and
+ * finally stops it gracefully.
  *
- * The guard kills the command at a deadline `marginMs` before the leadership ends. If the lease is not renewed, the command is
- * asked to stop `graceMs + marginMs` before that end, so that it has its grace and is dead in time.
+ * The guard kills the command `marginMs` before the leadership ends. If the lease is not renewed, the command is asked
+ * to stop `graceMs + marginMs` before that end, so that it gets its full grace period and is still dead in time.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../../contract/advisory-rank.ts'
@@ -24,7 +25,7 @@ export interface HeldLeadership {
   readonly rank?: AdvisoryRank
   remainingMs(): number
   readonly lost: Promise<LossReason>
-  // Leaderships have the next three members, and their public type does not: see `HeldLeadershipBase`.
+  // The next three members are internal, so the public `Leadership` type lacks them. See `HeldLeadershipBase`.
   readonly reason?: LossReason | undefined
   end?(reason: LossReason): void
   drainFirst?(drained: Promise<void> | undefined): void
@@ -32,7 +33,7 @@ export interface HeldLeadership {
   transfer(to: string): Promise<'done' | 'refused' | 'unknown'>
 }
 
-/** `none`: the backend is advisory. */
+/** `none` stands for an advisory backend. */
 export type RunExclusivity = Exclusivity | 'none'
 
 export interface CommandRunOptions {
@@ -48,15 +49,15 @@ export interface CommandRunOptions {
 }
 
 export type CommandEnd =
-  /** `byItself`: the command was not asked to stop. */
+  /** `byItself` is true if the command exited without being asked to stop. */
   | { readonly is: 'ended'; readonly exitCode: number; readonly why: string; readonly byItself: boolean }
   /** `run` was asked to stop before the command was started. */
   | { readonly is: 'stopped' }
   | { readonly is: 'cannot-run'; readonly exitCode: number; readonly why: string }
-  /** `exit`: how the command ended, if `run` was asked to stop while it still ran. */
+  /** `exit` tells how the command ended, if `run` was asked to stop while the command was still running. */
   | { readonly is: 'lost' | 'guard-lost'; readonly reason: string; readonly exit?: CommandEnd | undefined }
 
-/** After these, another candidate may lead already, so there is no time for a grace. */
+/** After these losses another candidate may already lead, so there is no time for a grace period. */
 const alreadyReplaced: readonly LossReason[] = ['transferred', 'superseded', 'revoked', 'health-check']
 
 export class CommandRun {
@@ -79,11 +80,11 @@ export class CommandRun {
     this.#kill = new KillInstant(options.marginMs)
   }
 
-  /** Resolves when no process of the command runs any more. */
+  /** Resolves once all of the command's processes have ended. */
   async run(): Promise<CommandEnd> {
     const { guard, command, leadership } = this.#options
     const ended = new Promise<CommandEnd>((resolve) => (this.#resolve = resolve))
-    // A leadership may end long before its lease, as after a step of the clock.
+    // Delay the release until the command has ended. A leadership may end long before its lease, as after a clock step.
     leadership.drainFirst?.(ended.then(() => undefined))
     guard.attach({
       message: (message) => this.#receive(message),
@@ -105,7 +106,10 @@ export class CommandRun {
     return end
   }
 
-  /** A candidate far back in ZooKeeper's queue proves no renewals, so it may win on the rest of an old lease. */
+  /**
+   * Waits briefly for a renewal. A candidate far back in ZooKeeper's queue does not confirm its renewals, so it may win
+   * with little of its lease left.
+   */
   async #isRenewedSoon(): Promise<boolean> {
     const { leadership, leaseMs } = this.#options
     const untilMs = performance.now() + leaseMs / 2
@@ -124,7 +128,7 @@ export class CommandRun {
     this.#askToStop('shutdown', signal === 'SIGTERM' ? killSignal : signal, graceMs)
   }
 
-  /** Stops the command, because the leadership is to be given up for this reason. */
+  /** Stops the command, because the leadership is being given up for this reason. */
   giveUp(reason: string, why?: string, graceMs = this.#options.graceMs): void {
     if (this.#lossReason !== undefined || this.#state === 'over') return
     this.#logLoss(reason, why)
@@ -135,7 +139,7 @@ export class CommandRun {
     if (this.#state === 'running') this.#options.guard.send({ type: 'signal', signal })
   }
 
-  /** Kills the command. */
+  /** Kills the command without waiting for the rest of its grace period. */
   hurry(): void {
     this.#grantGrace(0)
   }
@@ -213,7 +217,10 @@ export class CommandRun {
     this.#askToStop('leftover', killSignal, graceMs)
   }
 
-  /** Waits, because the command may have signalled them already. Many programs end at once at a second signal. */
+  /**
+   * Signals the processes outside the command's group after a delay. The command may have signalled them already, and
+   * many programs exit immediately on a second signal.
+   */
   #askStraysLate(signal: NodeJS.Signals): void {
     const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
     clearTimeout(this.#strays)
@@ -224,9 +231,9 @@ export class CommandRun {
     if (this.#state === 'over') return
     this.giveUp(reason)
     if (this.#options.exclusivity !== 'time') return
-    // Also if the leadership is being given up already, with a grace.
+    // This also cuts short a grace period that has already begun.
     if (alreadyReplaced.includes(reason)) this.#grantGrace(0)
-    // The clocks of the guard stand still in a paused virtual machine. Only the wall clock shows that time.
+    // The guard's clocks stand still while a virtual machine is paused, so only the wall clock shows the lost time.
     if (reason === 'suspended') this.#grantGrace(Math.max(0, this.#killAtWallMs - Date.now()))
   }
 
@@ -242,12 +249,12 @@ export class CommandRun {
     log.lost(leadership.token, reason, why)
   }
 
-  /** Only the first reason counts. A later call can shorten the grace. */
+  /** Only the first call's reason and signal count, but a later call can shorten the grace period. */
   #askToStop(reason: 'shutdown' | 'loss' | 'leftover', signal: NodeJS.Signals, graceMs: number): void {
     if (this.#state === 'over') return
     const isFirst = this.#stopping === undefined
     if (isFirst) {
-      // The successor waits for the end of the command, so everything else comes later.
+      // The signal goes out first, because the successor is waiting for the command to end.
       this.forward(signal)
       this.#stopping = { for: reason, signal }
       const { log, leadership } = this.#options
@@ -264,7 +271,7 @@ export class CommandRun {
     this.#sendDeadline()
   }
 
-  /** Reads how much of the lease remains, and returns it. If nothing remains, the leadership ends with its own reason. */
+  /** Moves the kill deadline and returns the time left on the lease. If none is left, it ends the leadership. */
   #renew(): number {
     // The clocks are read first, so that a pause of this process makes the deadline too early, and never too late.
     const [clocks, wallMs] = [readClocks(), Date.now()]
@@ -287,7 +294,7 @@ export class CommandRun {
     const delayMs = this.#stopping === undefined ? Math.max(1, Math.min(everyMs, untilStepDownMs)) : everyMs
     this.#renewal = setTimeout(() => {
       if (this.#state === 'over') return
-      // `#lost` reports a jump of the clock under its own name.
+      // A suspend is left to `#lost`, which reports it with its own reason.
       if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
       this.#sendDeadline()
       this.#checkGuard()
@@ -295,7 +302,10 @@ export class CommandRun {
     }, delayMs)
   }
 
-  /** Kills a guard that hangs. If this process was paused, the answers of its guard may wait unread, and are read first. */
+  /**
+   * Kills a guard that has stopped responding. If this process was paused itself, the guard's replies may be waiting in
+   * the pipe, so they are read first.
+   */
   #checkGuard(): void {
     const { guard, leaseMs } = this.#options
     if (guard.silentMs() <= leaseMs) return

@@ -1,4 +1,4 @@
-/** Command lines that `run` starts, although they do something else than most users expect. */
+/** Warnings about command lines that `run` accepts, but that do not do what most users expect. */
 import type { CommandLine } from './guard-protocol.ts'
 
 const LOGIN_WARNING =
@@ -9,7 +9,7 @@ export const unkillableWarning = (pid: number): string =>
   `\`run\` has no permission to signal process ${pid}, which could keep running alongside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'
 
-/** For `--shell`, which joins the words. The user's own shell has removed their quotes before. */
+/** `--shell` joins the words with spaces, after the user's own shell has already removed their quotes. */
 export function lostQuotes(words: readonly string[]): readonly string[] {
   return words.some(
     (word, place) => /^[^|&;<>"'].*\s/s.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''),
@@ -24,13 +24,13 @@ export function commandWarnings(command: CommandLine): readonly string[] {
 
 function logsIn({ file, args }: CommandLine): boolean {
   const words = [file, ...args]
-  // The command of `-c` is one argument, and further options may follow it.
+  // The command after `-c` is a single argument, and more options may follow it.
   const options = words.filter((word, place) => word !== '-c' && words[place - 1] !== '-c')
   const login = /(^|[\s/])(su|runuser)( (?!-c |--? )\S+)* (-|-l|-lc|--login) /
   return login.test(words.join(' ')) || login.test(`${options.join(' ')} `)
 }
 
-/** Node reads arguments and variables as UTF-8, and puts U+FFFD in place of other bytes. */
+/** Node.js decodes arguments and variables as UTF-8, and replaces invalid bytes with U+FFFD. */
 function changedTexts({ args, env }: CommandLine): readonly string[] {
   const isChanged = (text: string): boolean => text.includes('\ufffd')
   return [

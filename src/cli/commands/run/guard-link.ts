@@ -1,4 +1,7 @@
-/** The supervisor's side of its guard: starts it, talks to it, and kills the command if the guard dies. */
+/**
+ * The supervisor's connection to its guard. It starts the guard, exchanges messages with it, and kills the command if
+ * the guard dies.
+ */
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
@@ -12,11 +15,11 @@ const YARN_LOADER = /--(require|experimental-loader)[ =]("[^"]*\.pnp\.[^"]*"|\S*
 
 export interface GuardEvents {
   message(message: FromGuard): void
-  /** Called after the guard has died, and the command with all that it has started. */
+  /** Called once the guard has died, and the command and all its descendants have been killed. */
   lost(reason: string): void
 }
 
-/** A Node.js process starts in some 40 ms. */
+/** This is generous, since a Node.js process normally starts in about 40 ms. */
 const START_MAX_MS = 10_000
 const AT_LIMIT = 'the limit on processes and threads may be reached'
 const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or ${AT_LIMIT}`
@@ -32,9 +35,9 @@ export class GuardLink {
   readonly #watchdog = new Watchdog()
   readonly #exit: Promise<void>
   readonly #ready: Promise<void>
-  /** The command, from `started` to `gone`. */
+  /** The command's processes, between the `started` and `gone` messages. */
   #tree: ProcessTree | undefined
-  /** The environment of a command that was sent to the guard, which has not reported its pid yet. */
+  /** The command's environment, from the time it is sent to the guard until the guard reports its pid. */
   #unreported: Readonly<Record<string, string>> | undefined
   #events: GuardEvents | undefined
   #lost: string | undefined
@@ -42,17 +45,17 @@ export class GuardLink {
 
   constructor(env: NodeJS.ProcessEnv) {
     const script = fileURLToPath(new URL('./guard.js', import.meta.url))
-    // NODE_OPTIONS are meant for the command. But only the loaders of Yarn's Plug'n'Play find the modules of the guard.
+    // NODE_OPTIONS is meant for the command. The guard keeps only Yarn's Plug'n'Play loaders, to find its own modules.
     const loaders = env['NODE_OPTIONS']?.match(YARN_LOADER) ?? []
     const guardEnv = { ...unmarked(env), NODE_OPTIONS: loaders.join(' ') }
     this.#process = fork(script, [String(process.pid)], {
       execArgv: ['--max-semi-space-size=1', ...(loaders.length > 0 ? [] : ['--max-old-space-size=64'])],
       stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
-      // A session of its own: Ctrl-C reaches the supervisor only, which passes it on.
+      // The guard gets its own session, so that Ctrl-C reaches only the supervisor, which forwards it.
       detached: true,
       env: guardEnv,
     })
-    // A message to a dead guard fails, and needs no answer.
+    // Sending to a dead guard emits an error, which can be ignored.
     this.#process.on('error', () => undefined)
     this.#exit = new Promise((resolve) => {
       this.#process.once('exit', (code, signal) => resolve(this.#died(`ended with ${signal ?? code}`)))
@@ -71,7 +74,11 @@ export class GuardLink {
     this.#ready.catch(() => undefined)
   }
 
-  /** The limit counts from this call, because a slow start of long ago does no harm. @throws INTERNAL */
+  /**
+   * Waits for the guard to start. The time limit counts from this call, because a start that was slow long ago does no
+   * harm.
+   * @throws INTERNAL
+   */
   ready(): Promise<void> {
     return new Promise((resolve, reject) => {
       const limit = setTimeout(() => reject(guardFailure(TOO_LATE)), START_MAX_MS)
@@ -100,7 +107,7 @@ export class GuardLink {
     this.#process.send(message)
   }
 
-  /** For how long the guard has not answered a deadline, in ms. */
+  /** Returns how long a deadline message has gone unanswered, in ms. */
   silentMs(): number {
     return this.#unansweredSinceMs === undefined ? 0 : performance.now() - this.#unansweredSinceMs
   }
@@ -133,7 +140,7 @@ export class GuardLink {
   }
 
   async #died(reason: string): Promise<void> {
-    // First of all, because nothing else would end the command.
+    // Kill the command first, because nothing else would end it now.
     this.#tree?.kill()
     this.#lost = reason
     if (this.#unreported !== undefined) await killUnreported(this.#unreported)

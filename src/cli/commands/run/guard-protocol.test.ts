@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { deadlineAfter, readClocks, remainingUntil } from './guard-protocol.ts'
 
 it.each(['Bun', 'Deno'])(
-  'on %s, a deadline holds in a guard whose monotonic clock started later',
+  'on %s, a deadline stays correct in a guard whose monotonic clock started later',
   (runtime) => {
     vi.stubGlobal(runtime, {})
     onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks())

@@ -1,6 +1,7 @@
 /**
- * The messages between `run` and its guard. A deadline has two clocks: CLOCK_MONOTONIC (`process.hrtime.bigint()`), which all
- * processes of a machine share, and the time since boot, which also counts while the machine is suspended.
+ * The messages between `run` and its guard. A deadline is given on two clocks: CLOCK_MONOTONIC
+ * (`process.hrtime.bigint()`), which all processes of a machine share, and the time since boot, which keeps running
+ * while the machine is suspended.
  */
 import { uptime } from 'node:os'
 import type { SessionTicket } from '../../../contract/backend.ts'
@@ -8,7 +9,7 @@ import { otherRuntime } from '../../../system/other-runtime.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 
 export interface Deadline {
-  /** Digits, because JSON has no bigint. */
+  /** A decimal string, because JSON has no bigint. */
   readonly monotonicNs: string
   readonly bootMs: number
 }
@@ -23,19 +24,19 @@ export interface CommandLine {
 export interface ReleasePlan {
   readonly backend: BackendDescription
   readonly ticket: SessionTicket
-  /** After this time there is nothing left to release. */
+  /** The session expires after this time, so a later release would be pointless. */
   readonly leaseMs: number
 }
 
 export type ToGuard =
   | { readonly type: 'start'; readonly command: CommandLine; readonly deadline: Deadline }
-  /** Replaces the deadline before. It is earlier than that if the command was asked to stop. */
+  /** Replaces the previous deadline. It may be earlier if the command was asked to stop. */
   | { readonly type: 'deadline'; readonly deadline: Deadline }
   | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
-  /** For the processes outside of the command's group, which has had this signal. */
+  /** Signals the processes outside the command's group. The group itself has already received this signal. */
   | { readonly type: 'signal-strays'; readonly signal: NodeJS.Signals }
   | { readonly type: 'plan'; readonly plan: ReleasePlan }
-  /** Ends the guard, which kills and releases nothing. */
+  /** Makes the guard exit without killing or releasing anything. */
   | { readonly type: 'end' }
 
 export type FromGuard =
@@ -43,23 +44,23 @@ export type FromGuard =
   | { readonly type: 'started'; readonly pid: number }
   /** `code` is the name of an errno, or LATE if the deadline was past before the command could start. */
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
-  /** Answers each deadline. */
+  /** The reply to each `deadline` message. */
   | { readonly type: 'alive' }
-  /** The deadline has passed, and the group was sent SIGKILL. `survivor`: a member that may not be signalled. */
+  /** The deadline has passed, and the group was sent SIGKILL. `survivor` is a member that the guard may not signal. */
   | { readonly type: 'killed'; readonly survivor?: number | undefined }
-  /** A member of the running group may not be signalled. */
+  /** The guard has no permission to signal this member of the running group. */
   | { readonly type: 'unkillable'; readonly pid: number }
-  /** The command has ended. `leftover`: processes that it has started still run. */
+  /** The command has exited. `leftover` is true if some of its descendants are still running. */
   | {
       readonly type: 'exited'
       readonly code: number | null
       readonly signal: NodeJS.Signals | null
       readonly leftover: boolean
     }
-  /** No process of the command runs any more. */
+  /** All of the command's processes have ended. */
   | { readonly type: 'gone' }
 
-/** `delayMs` after `from`, which must be read before the delay is computed. */
+/** Returns the deadline `delayMs` after `from`. The clocks must have been read before the delay was computed. */
 export function deadlineAfter(from: ReturnType<typeof readClocks>, delayMs: number): Deadline {
   const delayNs = BigInt(Math.floor(delayMs * 1e6))
   return { monotonicNs: String(from.monotonicNs + delayNs), bootMs: from.bootMs + delayMs }
@@ -71,17 +72,17 @@ export function readClocks(): { readonly monotonicNs: bigint; readonly bootMs: n
 }
 
 /**
- * Bun and Deno round the time since boot to seconds, and count `hrtime` from the start of each process, which makes the
- * guard's run behind. There the wall clock is the only precise one that both processes share.
+ * Bun and Deno round the time since boot to seconds. They also count `hrtime` from the start of each process, so the
+ * guard's lags behind. On those runtimes the wall clock is the only precise clock that both processes share.
  */
 function sharedMs(): number {
   return otherRuntime() === undefined ? uptime() * 1000 : Date.now()
 }
 
-/** The time since boot moves in steps of 10 ms, and is read a little later. */
+/** The time since boot advances in steps of 10 ms, and is read slightly after the monotonic clock. */
 const BOOT_SLACK_MS = 20
 
-/** In ms; negative if the deadline is past by one of the clocks. */
+/** Returns the time left in ms, which is negative once either clock has passed the deadline. */
 export function remainingUntil(deadline: Deadline): number {
   const monotonicMs = Number(BigInt(deadline.monotonicNs) - process.hrtime.bigint()) / 1e6
   const slackMs = otherRuntime() === undefined ? BOOT_SLACK_MS : 0

@@ -1,12 +1,12 @@
-/** Releases the session of a supervisor that is dead, after its command is dead too. */
+/** Releases a dead supervisor's session, once its command is dead too. */
 import { asClient } from '../../../url/description.ts'
 import type { ReleasePlan } from './guard-protocol.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
-/** For a long lease: a cluster that does not answer for this time is likely to stay away. */
+/** Limits the attempt if the lease is long. A cluster that is silent for this long is unlikely to answer at all. */
 const GIVE_UP_AFTER_MS = 15_000
 
-/** Imports the backend, and gives the function that releases. */
+/** Loads the backend, and returns a function that releases the session. */
 export async function prepareRelease({
   backend: description,
   ticket,

@@ -1,14 +1,14 @@
 /**
- * The guard of `run`: a process that starts the command, and outlives the supervisor.
+ * The guard of `run` is a separate process that starts the command and outlives the supervisor.
  *
- * It receives each new deadline over a channel. If the channel closes, the supervisor is dead. If a deadline passes, the
- * supervisor is stopped or hangs. In both cases the guard kills the command and all that it has started, so that it never
- * runs beside its successor. If the supervisor is dead, the guard then releases the session, so that a takeover need not wait
- * for the lease.
+ * It receives each new deadline over an IPC channel. If the channel closes, the supervisor has died. If a deadline
+ * passes, the supervisor is paused or hangs. In both cases the guard kills the command and all its descendants, so that
+ * it never runs alongside its successor. If the supervisor has died, the guard then releases the session, so that the
+ * takeover need not wait for the lease.
  *
- * The command leads a process group of its own, because the guard must not be a member of the group that it kills. The guard is
- * its parent, so that a supervisor that dies while the command starts loses nothing. The guard starts before the election is won,
- * and imports little, so that it is ready for the first command and stays small.
+ * The command gets its own process group, because the guard must not be in the group that it kills. The guard is the
+ * command's parent, so the command is still under control if the supervisor dies while it starts. The guard starts
+ * before the election is won and imports little, so that it is ready for the first command and stays small.
  */
 import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
@@ -22,11 +22,13 @@ import { unkillableMember } from './process-group.ts'
 import { ProcessTree } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
 
-/** How often the deadline is compared with the clock that counts a suspend. No timer fires at the end of a suspend. */
+/**
+ * How often to check the deadline against the time since boot. No timer fires when the machine resumes from a suspend.
+ */
 const CHECK_EVERY_MS = 200
 /** The import of the backend blocks for about 50 ms, so it waits until the command has started. */
 const PRELOAD_AFTER_MS = 300
-/** The pause of `checkRights`. It doubles, because commands rarely change their user late. */
+/** The interval of `checkRights`. It doubles each time, because commands rarely switch user long after their start. */
 const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
 /** `checkRights` blocks the guard, so it is skipped if the deadline is nearer than this. */
 const NEAR_DEADLINE_MS = 500
@@ -41,7 +43,7 @@ let deadlineTimer: NodeJS.Timeout | undefined
 let release: (() => Promise<unknown>) | undefined
 let isEnding = false
 
-/** Written before this returns, so the supervisor gets it even if this process is killed next. */
+/** The message is written before this returns, so the supervisor gets it even if this process is killed right after. */
 function send(message: FromGuard): void {
   // Without a callback, a message to a dead supervisor would end this process.
   process.send?.(message, undefined, undefined, () => undefined)
@@ -58,7 +60,7 @@ function receive(message: ToGuard): void {
       send({ type: 'alive' })
       break
     case 'signal':
-      // While the command runs, it decides about what has left its group.
+      // While the command is running, it is responsible for signalling the processes that have left its group.
       if (command?.isRunning === true) command.tree.signalGroup(message.signal)
       else command?.tree.signalAll(message.signal)
       break
@@ -71,7 +73,7 @@ function receive(message: ToGuard): void {
       break
     case 'end':
       isEnding = true
-      // Node.js still uses the channel while it delivers messages that came before the listener was added.
+      // Node.js is still using the channel while it delivers messages that arrived before the listener was added.
       process.nextTick(() => process.disconnect())
       break
     default:
@@ -115,7 +117,7 @@ function start({ file, args, env }: CommandLine): void {
   void checkRights(tree)
 }
 
-/** Reports the first process of the command that could not be killed. */
+/** Periodically looks for a process of the command that the guard may not kill, and reports the first one. */
 async function checkRights(tree: ProcessTree): Promise<void> {
   for (let ms = CHECK_RIGHTS_MS.first; ; ms = Math.min(2 * ms, CHECK_RIGHTS_MS.longest)) {
     await sleep(ms, undefined, { ref: false })
@@ -146,7 +148,7 @@ async function watch(child: ChildProcess, tree: ProcessTree): Promise<void> {
   send({ type: 'gone' })
 }
 
-/** Prepares it when the command has started, or when it is called. */
+/** Returns the release function. It loads the backend soon after the command has started, or on first use. */
 function preparedRelease(plan: ReleasePlan): () => Promise<unknown> {
   let prepared: Promise<() => Promise<unknown>> | undefined
   const prepare = (): Promise<() => Promise<unknown>> =>
@@ -160,22 +162,25 @@ async function supervisorLost(): Promise<void> {
   await command?.gone
   watchdog.end()
   closeOutput()
-  // If releasing fails, the lease ends the session.
+  // If the release fails, the session ends when its lease expires.
   if (!isEnding && release !== undefined && (await isSupervisorDead())) await release().catch(() => undefined)
 }
 
-/** The command has ended, so a program that reads its output to the end must not wait for the guard. */
+/**
+ * Closes the inherited streams, so that a program that reads the command's output to the end does not wait for the
+ * guard.
+ */
 function closeOutput(): void {
   for (const descriptor of [0, 1, 2]) {
     closeSync(descriptor)
-    // This takes the lowest free number, the one just closed, so that no other file gets it.
+    // This reuses the descriptor that was just closed, so that no other file is opened as a standard stream.
     openSync(devNull, 'r+')
   }
 }
 
 /**
- * The channel also closes if the supervisor closes it by mistake, and the session of a living supervisor must not be released.
- * When a process dies, its children get another parent right after its files are closed.
+ * Confirms the death, because a supervisor could also close the channel by mistake, and a live supervisor's session
+ * must not be released. A dead process's children are reparented right after its files are closed.
  */
 async function isSupervisorDead(): Promise<boolean> {
   for (let round = 0; round < 500; round++) {

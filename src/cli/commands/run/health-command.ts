@@ -1,10 +1,10 @@
-/** `--health 'cmd'`: a shell command whose exit code says whether this process can do the work. */
+/** `--health 'cmd'`: runs a shell command whose exit code says whether this replica can do the work. */
 import { spawn } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import type { HealthCheck } from '../../../election/health.ts'
 import { signalGroup } from './process-group.ts'
 
-/** How much of the end of its stderr is repeated in the log. */
+/** How much of the tail of the command's stderr is kept for the log. */
 const tailBytes = 400
 const NOT_FOUND = 127
 
@@ -18,7 +18,7 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         detached: true,
         env,
       })
-      // Undefined if no file descriptor is free. Then 'error' follows.
+      // `stderr` is undefined if there is no free file descriptor, in which case 'error' is emitted.
       const stderr: Readable | undefined = child.stderr
       let tail = ''
       stderr?.setEncoding('utf8').on('data', (text: string) => {
@@ -32,7 +32,7 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         signal.removeEventListener('abort', kill)
         reject(error)
       })
-      // Not 'close', because a daemon that the command has started may keep the pipe open.
+      // 'close' might never fire, because a daemon that the command has started can keep the pipe open.
       child.once('exit', (code, killedBy) => {
         signal.removeEventListener('abort', kill)
         kill()
@@ -43,7 +43,7 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         const said = isOneWord
           ? 'its quotes make it one word, and there is no such program'
           : (tail.trim().split('\n').at(-1) ?? '')
-        // The command is not repeated, because it may hold a password.
+        // The message does not quote the command, because it may contain a password.
         reject(new Error(`the health command ${how}${said === '' ? '' : `: ${said}`}`))
       })
     })

@@ -1,4 +1,4 @@
-/** The health checks of `run`, by the command of `--health`. */
+/** Runs the command of `--health` as the health check of `run`. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { healthSettings, HealthWatch } from '../../../election/health.ts'
 import { readable } from '../../terminal/error-text.ts'
@@ -7,10 +7,10 @@ import { unmarked } from './process-tree.ts'
 import type { RunLog } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
 
-/** Null without `--health`. */
+/** Returns null if `--health` is not set. */
 export function healthWatch(plan: RunPlan, backend: Backend<Guarantee>, log: RunLog): HealthWatch | null {
   if (plan.health === undefined) return null
-  // Without the token, because a check runs whether this process leads or not.
+  // The check gets no token, because it runs whether or not this process leads.
   const env = { ...unmarked(process.env), MANDATE_ELECTION: plan.election, MANDATE_ID: plan.id }
   const settings = healthSettings(
     {

@@ -1,17 +1,17 @@
 /**
- * The first process of a container: it collects orphans, which Node.js cannot do, and passes signals on to `run`.
- * It outlives a supervisor that was killed, so that the guard can release the session. When the first process of a
- * container ends, all others are killed.
+ * An init script for when `run` is PID 1 in a container. It reaps orphans, which Node.js cannot do, and forwards
+ * signals to `run`. It also outlives a killed supervisor so that the guard can release the session, because all
+ * processes of a container are killed when PID 1 exits.
  */
 import { existsSync } from 'node:fs'
 import type { Environment } from '../../config/read-settings.ts'
 
-/** In tenths of a second: the limit of the guard, and some more. */
+/** How long to wait for the guard, in tenths of a second. This is a little more than the guard's own limit. */
 const afterKillTenths = 200
 
 /**
- * For `/bin/sh -c SCRIPT sh command args…`. A job in the background gets its stdin only if it is given one. The `kill` of
- * BusyBox does not know `--`.
+ * Runs as `/bin/sh -c SCRIPT sh command args…`. A background job keeps stdin only if it is redirected explicitly, and
+ * BusyBox's `kill` does not accept `--`.
  */
 export const initScript = `child= early=
 pass() { if [ -n "$child" ]; then kill -s "$1" "$child"; else early=$1; fi; }
@@ -30,10 +30,10 @@ while [ "$code" -eq 137 ] && [ $tenths -lt ${afterKillTenths} ] && kill -0 -1 2>
 done
 exit "$code"`
 
-/** From Node.js 22.15 on. */
+/** `process.execve` exists from Node.js 22.15 on. */
 type Execve = (file: string, args: readonly string[], env: Environment) => never
 
-/** The first process becomes the script above, which runs the same command line as its child. */
+/** If this process is PID 1, replaces it with the script above, which runs the same command line as its child. */
 export function becomeInit(): void {
   const { execve } = process as { execve?: Execve }
   if (process.ppid === 1) unpackVariables(process.env)
@@ -46,7 +46,7 @@ const PACKED = '_MANDATE_PACKED_'
 /** Names that a shell drops, such as `db.host`, and names that the shell or the script overwrites. */
 const UNSAFE_NAME = /\W|^\d|^(IFS|OPTIND|PPID|PS[124]|child|early|signal)$/
 
-/** Gives a plain name to each variable that would not pass the script. */
+/** Renames each variable that would not survive the script. `unpackVariables` restores them. */
 export function packVariables(env: Environment): Environment {
   return Object.fromEntries(
     Object.entries(env).map(([name, value], index) =>

@@ -4,7 +4,7 @@ import { KillInstant } from './kill-instant.ts'
 const at = (ms: number) => ({ monotonicNs: BigInt(ms) * 1_000_000n, bootMs: 5000 + ms })
 const told = (instant: KillInstant, ms: number) => Number(instant.at(at(ms)).monotonicNs) / 1e6
 
-test('a margin before the end of the lease, moved by each renewal', () => {
+test('the kill is a margin before the end of the lease, and moves with each renewal', () => {
   const instant = new KillInstant(200)
   instant.renew(at(0), 3000)
   expect(told(instant, 0)).toBe(2800)
@@ -13,14 +13,14 @@ test('a margin before the end of the lease, moved by each renewal', () => {
   expect(instant.at(at(100)).bootMs).toBe(7900)
 })
 
-test('a lost leadership leaves what was left when it was last seen', () => {
+test('a lost leadership keeps the deadline from its last renewal', () => {
   const instant = new KillInstant(200)
   instant.renew(at(0), 3000)
   instant.renew(at(500), 0)
   expect(told(instant, 500)).toBe(2800)
 })
 
-test('a grace ends at its own time, but never after the lease', () => {
+test('a grace period ends on time, but never after the lease', () => {
   const instant = new KillInstant(200)
   instant.renew(at(0), 3000)
   instant.grant(at(100), 1000)
@@ -29,7 +29,7 @@ test('a grace ends at its own time, but never after the lease', () => {
   expect(told(instant, 200)).toBe(500)
 })
 
-test('renewals during a grace do not lengthen it, and a second grace only shortens it', () => {
+test('renewals do not extend a grace period, and a second one can only shorten it', () => {
   const instant = new KillInstant(200)
   instant.renew(at(0), 3000)
   instant.grant(at(0), 1000)
@@ -40,7 +40,7 @@ test('renewals during a grace do not lengthen it, and a second grace only shorte
   expect(told(instant, 900)).toBe(900)
 })
 
-test('without a renewal seen the command may not run at all', () => {
+test('the deadline is now if the lease has never been read', () => {
   const instant = new KillInstant(200)
   instant.renew(at(0), 0)
   expect(told(instant, 7)).toBe(7)

@@ -1,4 +1,6 @@
-/** When the guard kills the command: before the lease ends, or at the end of the grace if that is earlier. */
+/**
+ * Tracks when the guard must kill the command: shortly before the lease ends, or earlier if a grace period ends first.
+ */
 import { deadlineAfter } from './guard-protocol.ts'
 import type { Deadline, readClocks } from './guard-protocol.ts'
 
@@ -6,11 +8,11 @@ type Clocks = ReturnType<typeof readClocks>
 
 export class KillInstant {
   readonly #marginMs: number
-  /** The end of the lease, as it was read last, less the margin. */
+  /** The end of the lease as last read, minus the margin. */
   #leaseEnd: Deadline | undefined
   #graceEnd: Deadline | undefined
 
-  /** `marginMs`: between the kill and the end of the lease. */
+  /** `marginMs` is the time between the kill and the end of the lease. */
   constructor(marginMs: number) {
     this.#marginMs = marginMs
   }
@@ -19,11 +21,11 @@ export class KillInstant {
    * `clocks` must be read before `remainingMs`. Then a pause in between makes the instant too early, never too late.
    */
   renew(clocks: Clocks, remainingMs: number): void {
-    // After a loss nothing remains, but no other candidate leads before the end that was read last.
+    // A lost leadership reports no time left. The previous deadline stays, because nobody else can lead before it.
     if (remainingMs > 0) this.#leaseEnd = deadlineAfter(clocks, remainingMs - this.#marginMs)
   }
 
-  /** The command was asked to stop. A second grace can only end earlier. */
+  /** Starts the grace period after the command was asked to stop. A second call can only shorten it. */
   grant(clocks: Clocks, graceMs: number): void {
     const end = deadlineAfter(clocks, graceMs)
     this.#graceEnd = this.#graceEnd === undefined ? end : earlier(this.#graceEnd, end)
@@ -33,7 +35,7 @@ export class KillInstant {
     return this.#graceEnd
   }
 
-  /** The deadline for the guard. If no lease was read, it is now. */
+  /** Returns the deadline for the guard, which is now if the lease has never been read. */
   at(clocks: Clocks): Deadline {
     const leaseEnd = this.#leaseEnd ?? deadlineAfter(clocks, 0)
     return this.#graceEnd === undefined ? leaseEnd : earlier(this.#graceEnd, leaseEnd)

@@ -6,7 +6,7 @@ import { reportLeader, whyNotElected } from './leader-watch.ts'
 beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
-test('a replica that was elected gets no more reports about the leader before it', async () => {
+test('an elected replica stops reporting the previous leader', async () => {
   const space = memorySpace()
   const leadAs = async (id: string) => {
     const campaign = createElection({ name: 'job', backend: memory({ space, candidateId: id }) }).campaign()

@@ -6,22 +6,25 @@ import { formatDuration } from '../../../input/duration.ts'
 import { readable } from '../../terminal/error-text.ts'
 import type { RunLog } from './run-log.ts'
 
-/** A candidate that is elected at once does not need it. */
+/** The watch starts after this delay, because a candidate that is elected immediately does not need it. */
 const FIRST_LOOK_AFTER_MS = 1000
-/** An elected candidate starts its command first. */
+/** The watch is closed after this delay, so that an elected candidate starts its command first. */
 const LAST_LOOK_AFTER_MS = 100
-/** For one last question before giving up. */
+/** The time limit for the last read of the leader before `run` gives up. */
 const ANSWER_LIMIT_MS = 1000
 
 export interface LeaderWatch {
   readonly backend: Backend<Guarantee>
   readonly election: string
-  /** This candidate, which is not logged. */
+  /** This candidate's own id, which is never logged as the leader. */
   readonly id: string
   readonly log: Pick<RunLog, 'event'>
 }
 
-/** Gives the function that ends it. Errors are logged by the campaign, which uses the same backend. */
+/**
+ * Returns a function that stops the watch. Errors are ignored, because the campaign uses the same backend and logs
+ * them.
+ */
 export function reportLeader({ backend, election: name, id, log }: LeaderWatch): () => void {
   const stopped = new AbortController()
   let isWaiting = true
@@ -50,8 +53,8 @@ export function reportLeader({ backend, election: name, id, log }: LeaderWatch):
 }
 
 /**
- * The reason why this candidate was not elected: the present leader, or servers that do not answer. Empty if neither is
- * known.
+ * Explains why this candidate was not elected, by naming the current leader or the servers that do not answer. Returns
+ * an empty string if neither is known.
  */
 export async function whyNotElected(
   { backend, election: name }: Pick<LeaderWatch, 'backend' | 'election'>,

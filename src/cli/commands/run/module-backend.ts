@@ -1,4 +1,4 @@
-/** What `run` has to check of a backend that a module of the user's own makes. */
+/** The extra checks that `run` needs when the backend comes from a user's module. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { formatDuration } from '../../../input/duration.ts'
@@ -7,7 +7,9 @@ import type { Ending } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
 import type { SignalInbox } from '../../terminal/signals.ts'
 
-/** Most stores renew after a third of the lease, and a renewal takes time. */
+/**
+ * The fraction of the lease that is left just before a renewal. Most stores renew after a third, and that takes time.
+ */
 export const LEFT_IN_A_STORE = 0.6
 
 /** How long `--wait 0s` waits for `createBackend`. */
@@ -29,7 +31,10 @@ export function endBeforeBackend(inbox: SignalInbox, waitMs: number | undefined)
   return Promise.race([stopped, pause(waitMs, tooLate, { ref: false })])
 }
 
-/** `run` chooses its times before the module is loaded. `isLeaseChosen`: by the user. */
+/**
+ * `run` chooses its lease and grace period before the module is loaded, so they may not suit its backend.
+ * `isLeaseChosen` is true if the user has set the lease.
+ */
 export function moduleWarnings(
   { leaseMs, graceMs, marginMs }: RunPlan,
   { timing }: Backend<Guarantee>,

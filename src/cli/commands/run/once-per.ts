@@ -1,7 +1,7 @@
 /**
- * `mandate run --once-per`: of the hosts that cron starts together, one runs the command. The election's memo holds the
- * same record as that of a scheduled job. The period counts from the previous start, so it has no boundary that hosts
- * with different clocks could fall on either side of.
+ * `mandate run --once-per`: when cron starts the command on several hosts, only one of them runs it. The election's
+ * memo holds the same record as for a scheduled job. The period counts from the previous start, so it has no boundary
+ * that hosts with different clocks could fall on either side of.
  */
 import { hostname } from 'node:os'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
@@ -38,7 +38,10 @@ export function isSameHost(ownId: string, otherId: string | null, host: string):
   return ownId === otherId || (ownId.length === otherId?.length && isDefault(ownId) && isDefault(otherId))
 }
 
-/** A cron job has to end: it never campaigns twice, and waits only so long for the previous period's run. */
+/**
+ * Adapts the plan so that a cron job always ends: it never campaigns twice, and its wait for the previous run is
+ * limited.
+ */
 export function planOnce(plan: RunPlan): RunPlan {
   if (plan.oncePer === undefined) return plan
   if (plan.oncePer === 0) throw new UsageError('--once-per needs a window longer than 0, such as 10m.')
@@ -54,7 +57,7 @@ export class OncePer {
   readonly #backend: MemoBackend
   readonly #log: RunLog
   readonly #record: StoredRecord
-  /** When cron started this process, which a slow login or election must not shift. */
+  /** When cron started this process. A slow login or election must not shift this time. */
   readonly #tick = Math.round(performance.timeOrigin)
   readonly #givenUp = new AbortController()
   /** Why the latest attempts to read the record have failed. */
@@ -95,7 +98,7 @@ export class OncePer {
     }
   }
 
-  /** Call it after the campaign. Resolves with how to exit, or with undefined if `run` should carry on as usual. */
+  /** Call this after the campaign. Resolves with how to exit, or with undefined if `run` should carry on as usual. */
   async decide(result: HeldLeadership | 'stopped' | 'not-elected'): Promise<Ending | undefined> {
     // Only advisory backends have no token, and the constructor refuses them.
     if (typeof result === 'object') return this.#begin(result.token ?? 0n)
@@ -137,12 +140,12 @@ export class OncePer {
     }
   }
 
-  /** The start of the recorded run, unless the next one is due. */
+  /** Returns the tick of the recorded run, or undefined if the next run is due. */
   #recentTick({ tick }: StoredJob): number | undefined {
     return tick === null || isDue(this.#tick, tick, this.#periodMs) ? undefined : tick
   }
 
-  /** A process that began before the failure is a rival of that run, not its retry. */
+  /** A process that started before the failure was competing with that run, so it does not count as a retry. */
   #mayRetry({ outcome, replica, endedAt }: StoredJob): boolean {
     const { retryFailed, id } = this.#plan
     const followsFailure = outcome === 'failed' && endedAt !== null && endedAt <= this.#tick

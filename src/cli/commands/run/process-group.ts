@@ -1,6 +1,6 @@
 /**
- * A process group, named by the id of its first leader. The kernel gives that id to no other process while the group
- * has a member. So it is safe to signal the group until it has ended, and must not be done after that.
+ * Operations on a process group, whose id is the pid of its first leader. The kernel does not reuse that id while the
+ * group has a member, so it is safe to signal the group until it has ended, but not afterwards.
  */
 import { readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -8,7 +8,7 @@ import { statOf } from './process-search.ts'
 
 type Delivery = 'sent' | 'gone' | 'denied'
 
-/** `denied`: all members run as another user (sudo, setuid). */
+/** Returns `denied` if all members run as another user, for example through sudo or setuid. */
 export function signalGroup(pgid: number, signal: NodeJS.Signals | 0): Delivery {
   return send(-pgid, signal)
 }
@@ -22,7 +22,7 @@ function send(target: number, signal: NodeJS.Signals | 0): Delivery {
   }
 }
 
-/** False if every member is dead, also if its parent has not collected it. */
+/** Returns false if every member is dead, including zombies that have not been reaped. */
 export function groupRuns(pgid: number): boolean {
   return signalGroup(pgid, 0) !== 'gone' && !hasOnlyZombies(pgid)
 }
@@ -30,8 +30,8 @@ export function groupRuns(pgid: number): boolean {
 /** Resolves when no member of the group can run any more. */
 export async function groupGone(pgid: number): Promise<void> {
   for (let round = 0; signalGroup(pgid, 0) !== 'gone'; round++) {
-    // A zombie counts as a member until its parent collects it, which may be never in a container. Looking for zombies is
-    // slow, so it waits until one is likely.
+    // A zombie counts as a member until it is reaped, which may never happen in a container. Searching for zombies is
+    // slow, so it starts only once one is likely.
     if (round >= 10 && round % 10 === 0 && hasOnlyZombies(pgid)) return
     await sleep(round < 20 ? 2 : 10)
   }

@@ -3,7 +3,7 @@ import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, expect, test, vi } from 'vitest'
 import { processesWith } from './process-search.ts'
 
-/** Above the ids that Linux gives. */
+/** Higher than any pid that Linux assigns. */
 const PID = 5_000_000
 
 afterEach(() => {
@@ -11,7 +11,7 @@ afterEach(() => {
   syncBuiltinESMExports()
 })
 
-/** Searches a /proc whose paths give these contents in turn, and the last one forever. */
+/** Searches a fake /proc. Each path returns its contents in turn, and then repeats the last one. */
 function search(proc: Record<string, unknown[]>): readonly number[] {
   const next = (path: unknown) => {
     const contents = proc[String(path)] ?? []
@@ -35,7 +35,7 @@ test.each([
   ['called exec() between two pages', 'x'.repeat(8192), stat({ environment: 9000 }), [PID]],
   ['has no variables', '', stat({}), []],
   ['is dead', '', stat({ memory: 0, code: 0 }), []],
-])('reads an environment again only if it was cut: a process that %s', (_, first, status, found) => {
+])('rereads an environment only if exec() cut it short: a process that %s', (_, first, status, found) => {
   const files = { [`/proc/${PID}/environ`]: [first, 'A=1\0'], [`/proc/${PID}/stat`]: [status] }
   expect(search({ '/proc': [[PID]], ...files })).toEqual(found)
 })

@@ -1,15 +1,15 @@
-/** Finds processes by their environment or session in /proc, while they fork and exec: proc(5). */
+/** Finds processes in /proc by their environment or session, even while they fork and exec. See proc(5). */
 import { readFileSync, readdirSync, readlinkSync } from 'node:fs'
 
-/** A busy machine has new processes in every list. */
+/** Limits how often /proc is listed, because on a busy machine every listing shows new processes. */
 const MOST_LISTS = 5
-/** The caller is blocked meanwhile. An exec() takes less than 1 ms, unless the machine is busy. */
+/** Limits the wait for an exec(), which blocks the caller. It takes less than 1 ms unless the machine is busy. */
 const MOST_PAUSES = 100
 const PAUSE_MS = 1
-/** The file `environ` is read in pages, so a read that exec() cuts short has a multiple of this length. */
+/** `environ` is read page by page, so a read that exec() has cut short returns a multiple of this length. */
 const PAGE_BYTES = 4096
 
-/** Other processes from `lowestPid` on that have all of `variables`, each written as `NAME=value`, or are in `session`. */
+/** Returns the other processes from `lowestPid` on that have all `variables` (as `NAME=value`) or are in `session`. */
 export function processesWith(
   variables: readonly string[],
   lowestPid: number,
@@ -17,7 +17,7 @@ export function processesWith(
 ): readonly number[] {
   const seen = new Set([process.pid])
   const found: number[] = []
-  // A daemon forks and ends. If it does so before it is read, only the next list has its child.
+  // A daemon forks and exits. If it does so before it is read, its child appears only in the next listing.
   for (let list = 0; list < MOST_LISTS && found.length === 0; list++) {
     const unseen = readdirSync('/proc')
       .map(Number)
@@ -33,7 +33,7 @@ export function processesWith(
   return found
 }
 
-/** True for the program `timeout`, if a shell started it and it leads a group of its own. */
+/** Whether this is the `timeout` program, started by a shell and leading its own process group. */
 export function isTimeoutOfShell(pid: number): boolean {
   try {
     const [, parent, group] = statOf(pid)
@@ -44,7 +44,7 @@ export function isTimeoutOfShell(pid: number): boolean {
   }
 }
 
-/** False for a process that is dead or may not be signalled. */
+/** Returns false for a process that is dead, or that this process has no permission to signal. */
 function isIn(session: number, pid: number): boolean {
   try {
     const [state, , , own] = statOf(pid)
@@ -54,7 +54,7 @@ function isIn(session: number, pid: number): boolean {
   }
 }
 
-/** Empty for a process that is dead or belongs to another user. */
+/** Returns an empty string for a process that is dead or belongs to another user. */
 function environmentOf(pid: number): string {
   try {
     for (let pauses = 0; pauses < MOST_PAUSES; pauses++) {
@@ -63,7 +63,7 @@ function environmentOf(pid: number): string {
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, PAUSE_MS)
     }
   } catch {
-    // It has ended, or may not be read.
+    // The process has ended, or its environment is not readable.
   }
   return ''
 }
@@ -73,12 +73,12 @@ function wasCutByExec(pid: number, bytesRead: number): boolean {
   const fields = statOf(pid)
   const field = (number: number): number => Number(fields[number - 3])
   const [memoryBytes, startOfCode, environmentBytes] = [field(23), field(26), field(51) - field(50)]
-  // gVisor shows no code for any process.
+  // gVisor reports no code segment for any process, so a sleeping process is not taken to be in exec().
   const isLoading = memoryBytes > 0 && startOfCode === 0 && fields[0] !== 'S'
   return isLoading || environmentBytes > bytesRead
 }
 
-/** The fields of `pid (comm) state ppid pgrp …` from the third on. Comm may hold anything, also parentheses. */
+/** Returns the fields of `pid (comm) state ppid pgrp …` from the third on. `comm` may itself contain parentheses. */
 export function statOf(pid: string | number): readonly string[] {
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
   return stat.slice(stat.lastIndexOf(')') + 2).split(' ')

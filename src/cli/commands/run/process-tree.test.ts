@@ -85,7 +85,7 @@ onLinux('signalAll() reaches a process that has left the group', async () => {
   await tree.gone()
 })
 
-/** Starts a script whose job ignores SIGTERM, and resolves with the pids of its `timeout` and of that job. */
+/** Starts a script whose job ignores SIGTERM, and resolves with the pids of the script's `timeout` and of the job. */
 async function startScript(): Promise<readonly number[]> {
   const script = `timeout 600 sh -c 'trap "" TERM; echo $PPID $$; exec sleep 600'; exit`
   const { stdout } = spawn('sh', ['-c', script], { env: { ...process.env, ...mine }, detached: true })

@@ -1,7 +1,7 @@
 /**
- * Every process of one run of the command: its process group, and on Linux also its session and those that have left it
- * by setsid(). The latter are found by the variables of the leadership in /proc/PID/environ, so not if they have
- * changed their environment or run as another user.
+ * Tracks every process of one run of the command: its process group and, on Linux, also its session and the processes
+ * that have left it with setsid(). Those are found by the leadership's variables in /proc/PID/environ, so they are
+ * missed if they have changed their environment or run as another user.
  */
 import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -11,11 +11,14 @@ import { isTimeoutOfShell, processesWith } from './process-search.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
-/** A fork has the environment of its parent until it becomes the command, so it is looked for several times. */
+/** A forked process has its parent's environment until it execs the command, so the search is repeated. */
 const LOOKS_FOR_UNREPORTED = 5
 const PAUSE_MS = 20
 
-/** For our own processes: inside of another `run`, its guard must not take them for its command's. */
+/**
+ * Removes the leadership's variables for our own helper processes. Otherwise the guard of an enclosing `run` would
+ * mistake them for its command's.
+ */
 export function unmarked(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
   const names: readonly string[] = leadershipVariables
   return Object.fromEntries(Object.entries(env).filter(([name]) => !names.includes(name)))
@@ -25,7 +28,7 @@ export class ProcessTree {
   readonly pgid: number
   readonly #marks: readonly string[]
   readonly #startedBefore = processesStarted()
-  /** By signal: the newest process id when the group got it. */
+  /** For each signal, the newest pid on the machine at the time when the group received it. */
   readonly #lastPidAt = new Map<NodeJS.Signals, number>()
   /** The pids of the `timeout` processes that were signalled. Each has signalled its own group. */
   #stoppedTimeouts: readonly number[] = []
@@ -60,8 +63,9 @@ export class ProcessTree {
   }
 
   /**
-   * Signals each `timeout` that missed the group's signal, because a shell runs its trap only when that program has
-   * ended. `timeout` passes on only the first signal of a kind. One that was started later may belong to the trap.
+   * Signals each `timeout` that missed the group's signal, because a shell runs its trap only after that program has
+   * ended. `timeout` forwards only the first signal of each kind. A `timeout` that started after the signal is skipped,
+   * because it may belong to the trap.
    */
   signalTimeouts(signal: NodeJS.Signals): void {
     const [before, now] = [this.#lastPidAt.get(signal) ?? Number.NaN, lastPid()]
@@ -71,7 +75,7 @@ export class ProcessTree {
     signalEach(this.#stoppedTimeouts, signal)
   }
 
-  /** Kills the group at once, and the others when the group has ended, or a moment later if that takes long. */
+  /** Kills the group immediately. The other processes are killed once the group has ended, or after a short delay. */
   kill(): void {
     this.#isKilled = true
     signalGroup(this.pgid, 'SIGKILL')
@@ -79,12 +83,12 @@ export class ProcessTree {
     this.#killStrays = setTimeout(() => signalEach(this.#all(), 'SIGKILL'), PAUSE_MS).unref()
   }
 
-  /** Whether no process is left. It reads about every younger process of the machine, which takes some ms for a hundred. */
+  /** Whether all processes have ended. This reads every newer process in /proc, which takes a few ms per hundred. */
   isGone(): boolean {
     return !groupRuns(this.pgid) && this.#strays().length === 0
   }
 
-  /** Resolves when no process is left. After `kill()` it kills what it finds. */
+  /** Resolves when all processes have ended. After `kill()`, it also kills any that it still finds. */
   async gone(): Promise<void> {
     for (;;) {
       await groupGone(this.pgid)
@@ -95,17 +99,18 @@ export class ProcessTree {
     }
   }
 
-  /** Called after the end of the group, whose members could start more processes. */
+  /** Call this only after the group has ended, because its members could start more processes. */
   #strays(): readonly number[] {
     const strays = this.#all()
-    // The next run of the command under the same leadership has the same variables, and must live.
+    // Cancel the pending kill, because a restart under the same leadership has the same variables and would be hit.
     if (strays.length === 0) clearTimeout(this.#killStrays)
     return strays
   }
 
   #all(): readonly number[] {
-    // Linux counts process ids up to a limit, and then begins again. Until then, whatever the command has started has a
-    // higher id than the command. Half of the way is left as a margin, because the count is read a little later.
+    // Linux assigns pids in order until they wrap around at a limit, so until then the command's descendants have
+    // higher pids than the command. Half of the remaining range is kept as a margin, because the count is read slightly
+    // late.
     const started = processesStarted() - this.#startedBefore
     const areFew = started < (numberIn('/proc/sys/kernel/pid_max', /\d+/) - this.pgid) / 2
     // Linux skips ids that are in use, so the ids may wrap around after only a few new processes.
@@ -114,12 +119,14 @@ export class ProcessTree {
   }
 }
 
-/** Since the machine has started. Threads count too. NaN in a sandbox that does not count them, such as gVisor: it shows 0. */
+/**
+ * Returns how many processes and threads have started since boot, or NaN in a sandbox such as gVisor that reports 0.
+ */
 function processesStarted(): number {
   return numberIn('/proc/stat', /(?<=^processes )[1-9]\d*/m)
 }
 
-/** The id of the newest process. Ids wrap around at a limit. */
+/** Returns the newest pid on the machine. Pids wrap around at a limit. */
 const lastPid = (): number => numberIn('/proc/sys/kernel/ns_last_pid', /\d+/)
 
 /** NaN if the file cannot be read, or has no such number. */
@@ -156,7 +163,7 @@ function signalEach(pids: readonly number[], signal: NodeJS.Signals): void {
     try {
       process.kill(pid, signal)
     } catch {
-      // It has ended since it was found.
+      // The process has ended since it was found.
     }
   }
 }

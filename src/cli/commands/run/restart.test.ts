@@ -13,7 +13,7 @@ test.each([
   expect(startsAgain(policy, code)).toBe(again)
 })
 
-test('pauses double up to ten seconds, and start again from the first after a long run', () => {
+test('the restart delay doubles up to ten seconds, and resets after a long run', () => {
   const pause = new RestartPause()
   const pauses = Array.from({ length: 9 }, () => pause.after(5))
   expect(pauses).toEqual([100, 200, 400, 800, 1600, 3200, 6400, 10_000, 10_000])
@@ -30,7 +30,7 @@ test('three short leaderships in a row are reported once', () => {
   expect(short.isLasting).toBe(false)
 })
 
-test('the seventh pause in a row is marked once', () => {
+test('only the seventh delay in a row is marked as the peak', () => {
   const pause = new RestartPause()
   const marks = Array.from({ length: 12 }, () => pause.after(0) > 0 && pause.hasJustPeaked)
   expect([marks.indexOf(true), marks.lastIndexOf(true)]).toEqual([6, 6])

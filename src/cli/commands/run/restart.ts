@@ -1,9 +1,9 @@
-/** Whether a command that has ended is started again, and after which pause. */
+/** Decides whether a command that has exited is restarted, and after what delay. */
 import type { RestartPolicy } from '../../config/settings.ts'
 
 const firstPauseMs = 100
 const longestPauseMs = 10_000
-/** After a run of this length, the next pause is the first one again. */
+/** A run that lasts this long resets the delay. */
 const soundAfterMs = 10_000
 
 export const KEEPS_FAILING =
@@ -22,13 +22,13 @@ export function startsAgain(policy: RestartPolicy, commandExitCode: number): boo
   }
 }
 
-/** Doubles from 100 ms to 10 s, so that a command that cannot work does not take all CPU time. */
+/** The delay doubles from 100 ms to 10 s, so that a command that keeps failing does not use up the CPU. */
 export class RestartPause {
   #nextMs = firstPauseMs
-  /** True after the last pause that is shorter than the longest. */
+  /** True if the latest delay was the last one below the maximum. */
   hasJustPeaked = false
 
-  /** `ranMs`: how long the command ran. */
+  /** Returns the delay after a run that lasted `ranMs`. */
   after(ranMs: number): number {
     if (ranMs >= soundAfterMs) this.#nextMs = firstPauseMs
     const pauseMs = this.#nextMs
@@ -38,12 +38,14 @@ export class RestartPause {
   }
 }
 
-/** The reasons for which `run` itself gives up a leadership, because the grace would not fit into its rest. */
+/** The reasons for which `run` gives up a leadership because the grace period no longer fits into the lease. */
 export const TOO_LITTLE_LEFT = 'too little of the lease was left'
 export const NOT_RENEWED = 'not renewed in time'
 const SHORT_IN_A_ROW = 3
 
-/** Notices a grace that never fits, because the store grants a shorter lease than was asked for, or renews it slowly. */
+/**
+ * Detects a grace period that never fits, because the store grants a shorter lease than requested or renews it slowly.
+ */
 export class ShortLeaderships {
   #inARow = 0
 

@@ -1,4 +1,4 @@
-/** `run --http`: what the process that runs the command answers about its election. */
+/** `run --http`: serves the state of the election from the process that runs the command. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { MandateError } from '../../../errors.ts'
 import type { Election, Leadership } from '../../../index.ts'

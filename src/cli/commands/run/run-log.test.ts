@@ -16,7 +16,7 @@ it('reports the loss of a leadership once, although several parts notice it', ()
   expect(lines.map((line) => (JSON.parse(line) as { token: string }).token)).toEqual(['7', '9'])
 })
 
-it('names the timing once if the leader is superseded again and again', () => {
+it('warns once about the timing if the leader is superseded repeatedly', () => {
   const module = new URL('../../../../dist/src/cli/commands/run/run-log.js', import.meta.url)
   const program = `
     import { RunLog } from '${module.href}'

@@ -1,4 +1,4 @@
-/** The log of `run` and `serve` on stderr, as lines for people or as NDJSON. It is written in the background. */
+/** The log of `run` and `serve`, written to stderr in the background, as plain text or NDJSON. */
 import { paletteFor } from '../../terminal/colour.ts'
 import { printable, printableJson } from '../../../input/control-characters.ts'
 import { flushLogs, stderrQueue } from '../../terminal/log-queue.ts'
@@ -24,7 +24,7 @@ export interface RunEvent {
   readonly msg: string
 }
 
-/** The exit code of `run`, and whether it is that of the command. */
+/** The exit code of `run`, and whether it comes from the command or from Mandate. */
 export interface Ending {
   readonly code: number
   readonly whose: 'command' | 'mandate'
@@ -45,7 +45,7 @@ export interface RunLogOptions {
 
 const order: readonly LogLevel[] = ['info', 'warn', 'error']
 
-/** Three losses within this time have another cause than a fault. */
+/** Being superseded three times within this time points to a misconfiguration rather than a fault. */
 const FLAPPING_MS = 10_000
 const HELD_LINES_MAX = 200
 
@@ -71,20 +71,20 @@ export class RunLog {
     this.#write(this.#format(event))
   }
 
-  /** The id may come from the backend. */
+  /** Sets the candidate id, which may not be known until the backend has been created. */
   identify(id: string): void {
     this.#options = { ...this.#options, id }
     this.#format = formatFor(this.#options)
   }
 
-  /** Explanations for people, which are left out of NDJSON. */
+  /** Logs an explanation for human readers. It is left out of NDJSON. */
   note(text: string): void {
     if (this.#options.format === 'pretty' && this.#options.level === 'info') {
       this.#write(`${paletteFor(2, this.#options.env).dim(`mandate: ${printable(text)}`)}\n`)
     }
   }
 
-  /** Logs the loss of a leadership once, also if it is reported twice. */
+  /** Logs the loss of a leadership once, even if it is reported twice. */
   lost(token: bigint | undefined, reason: string, why = `leadership lost: ${reason}`): void {
     if (this.#lostToken === (token ?? 'none')) return
     this.#lostToken = token ?? 'none'
@@ -100,12 +100,14 @@ export class RunLog {
     )
   }
 
-  /** For problems that may pass, such as a missing quorum. */
+  /** Logs a problem that may be temporary, such as a missing quorum. */
   warn(reason: string, msg: string): void {
     this.event({ event: 'campaigning', level: 'warn', reason, msg })
   }
 
-  /** Logs the warnings of Node and of libraries, which would be lines of text within NDJSON, or get past `--quiet`. */
+  /**
+   * Routes process warnings through this log. Otherwise they would appear as plain text in NDJSON, or bypass `--quiet`.
+   */
   takeWarnings(): void {
     const { format, quiet = false, env } = this.#options
     const printer = process.listeners('warning').find(({ name }) => name === 'onWarning')
@@ -114,7 +116,7 @@ export class RunLog {
     process.off('warning', printer).on('warning', ({ message }) => this.warn('background', message))
   }
 
-  /** The last line names the process whose exit code it is. */
+  /** Writes the last line, which says whether the exit code is the command's or Mandate's. */
   end({ code, whose, why, details }: Ending): void {
     if (this.#options.quiet === true && code === 0) return
     for (const line of this.#held) stderrQueue.add(line)
@@ -160,7 +162,7 @@ function prettyFormat(env: NodeJS.ProcessEnv): (event: RunEvent) => string {
   }
 }
 
-/** The log format that `--log-format` or its variable names. */
+/** Returns the log format from `--log-format` or its environment variable. */
 export function formatIn(args: readonly string[], env: NodeJS.ProcessEnv): LogFormat {
   const flagAt = args.findIndex((arg) => arg === '--log-format' || arg.startsWith('--log-format='))
   const flag =

@@ -3,7 +3,7 @@ import type { SettingValues } from '../../config/settings.ts'
 import type { RunExclusivity } from './command-run.ts'
 import type { CommandLine } from './guard-protocol.ts'
 
-/** The settings, and what follows from them. */
+/** The settings of `run`, and the values derived from them. */
 export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {
   readonly election: string
   readonly id: string

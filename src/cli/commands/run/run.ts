@@ -60,7 +60,7 @@ export async function run(context: CommandContext): Promise<number> {
     details: explain(error),
   }))
   log.end(ending)
-  // Node does not exit while a write waits for a full pipe.
+  // Node.js cannot exit while a write is blocked on a full pipe, so let signals end the process.
   if (!(await flushLogs())) context.inbox?.stopCatching()
   return ending.code
 }
@@ -84,7 +84,7 @@ async function start(
   const access = httpAccessIfAsked(resolved, context, (text) => log.warn('settings', text))
   // The guard starts while this process campaigns, so that no takeover waits for it.
   const guard = new GuardLink(process.env)
-  // The quorum watch does it for embedded clusters.
+  // For embedded clusters, the quorum watch reports the recovery instead.
   const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, name)
   const report = reportSparingly((text) => log.warn('background', text), isBack)
   let answers: RunAnswers | undefined
@@ -114,7 +114,7 @@ async function start(
   const backend = created
   const id = resolved.id.value ?? backend.defaultCandidateId ?? ''
   log.identify(id)
-  // If somebody asks an advisory backend for a mode, `createElection` refuses it and says why.
+  // If the user has set a mode for an advisory backend, pass it on so that `createElection` explains the refusal.
   const isAdvisory =
     backend.capabilities.guarantee === 'advisory' && resolved.exclusivity.source === 'default'
   const plan = planOnce({
@@ -123,7 +123,7 @@ async function start(
     id,
     exclusivity: isAdvisory ? 'none' : resolved.exclusivity.value,
     ...times,
-    // A single attempt does not run its command a second time.
+    // With `--wait 0s` there is only one attempt, so a loss must not start another campaign.
     ...(resolved.wait.value === 0 && resolved.onLoss.source === 'default' && { onLoss: 'exit' }),
     command,
     backend: description,
@@ -152,14 +152,15 @@ async function start(
   const quorum = watchQuorum(backend, (text) => log.warn('no-quorum', text), clientHint(description))
   try {
     const health = healthWatch(plan, backend, log)
-    // Until `backend.close()`. A peer without data must know the lease before the first check has passed.
+    // Stand by until `backend.close()`, because a peer without data must learn the lease before the first check passes.
     if (health !== null) await backend.standBy?.(times.leaseMs, {})
     const election = createElection({
       name,
       backend,
       leaseMs: times.leaseMs,
       logger: false,
-      // The command may outlive this process, so the guard releases, once the command is dead.
+      // The command may outlive this process, so the release is left to the guard, which waits until the command is
+      // dead.
       releaseOnExit: false,
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
@@ -219,12 +220,12 @@ function announce(
 
 function commandLine({ wrapped }: CommandContext, shell: boolean): CommandLine {
   const line = wrapped.join(' ')
-  // A shell exits with 0 for an empty command, as if the job were done.
+  // A shell would exit with 0 for an empty command, as if the job were done, so it is not passed to the shell.
   const [file = '', ...args] = shell && line.trim() !== '' ? ['/bin/sh', '-c', line] : wrapped
   return { file, args, env: process.env as Record<string, string> }
 }
 
-/** Checked first, because each replica would win the election in turn with a command that cannot run. */
+/** This is checked before the campaign. Otherwise each replica would win in turn, only to fail to start the command. */
 function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   if (file.trim() === '') {
     const why = "the command after '--' is empty: check that its variable is set"
@@ -252,12 +253,12 @@ function whyNotRunnable({ file, env }: CommandLine): Ending | undefined {
   }
   const where = file.includes('/') ? '' : ' in PATH'
   const shell = /[\s;&|<>$`]/.test(file) ? '; if it is a shell command, add --shell' : ''
-  // The options of a whole command line may hold a password.
+  // If `file` is a whole command line, its options may contain a password.
   const shown = file.replace(/ -\S.*/s, ' …')
   return { code: exitCode.notFound, whose: 'mandate', why: `there is no command '${shown}'${where}${shell}` }
 }
 
-/** False if the file cannot be looked at. */
+/** Also returns false if the file cannot be accessed. */
 function isExecutable(path: string): boolean {
   return holds(() => {
     accessSync(path, constants.X_OK)

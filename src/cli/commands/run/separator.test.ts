@@ -5,7 +5,7 @@ import { quote, splitCommand } from './separator.ts'
 const takesValue = (flag: string): boolean => ['--lease', '--id'].includes(flag)
 const split = (...args: string[]) => splitCommand(args, takesValue)
 
-test("what follows the first '--' is the command's, another '--' included", () => {
+test("everything after the first '--' belongs to the command, including another '--'", () => {
   expect(split('job', '--lease', '3s', '--', 'git', 'log', '--', 'x')).toEqual({
     own: ['job', '--lease', '3s'],
     command: ['git', 'log', '--', 'x'],
@@ -19,12 +19,12 @@ test.each([
   [['job'], "mandate run job -- '<command>' …"],
   [['job', '--'], "mandate run job -- '<command>' …"],
   [[], "mandate run '<name>' -- '<command>' …"],
-])('%j: the error shows the line as it should be', (args, line) => {
+])('%j: the error shows the corrected command line', (args, line) => {
   expect(() => split(...args)).toThrow(UsageError)
   expect(() => split(...args)).toThrow(line.replaceAll("'<", '<').replaceAll(">'", '>'))
 })
 
-test('words are quoted for a shell to read again', () => {
+test('quotes words so that a shell reads them back unchanged', () => {
   expect(quote("it's")).toBe(`'it'\\''s'`)
   expect(quote('a b')).toBe("'a b'")
   expect(quote('--x=/a:b')).toBe('--x=/a:b')

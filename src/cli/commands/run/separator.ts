@@ -6,7 +6,7 @@ export interface SplitArguments {
   readonly command: readonly [string, ...string[]]
 }
 
-/** The index of `--`, or the length without one. */
+/** Returns the index of `--`, or the number of arguments if there is none. */
 export function separatorIndex(args: readonly string[]): number {
   const index = args.indexOf('--')
   return index === -1 ? args.length : index
@@ -14,7 +14,7 @@ export function separatorIndex(args: readonly string[]): number {
 
 /**
  * Splits `run NAME … -- command …`.
- * @throws UsageError with the line as it should be
+ * @throws UsageError, which shows the corrected command line
  */
 export function splitCommand(args: readonly string[], takesValue: (flag: string) => boolean): SplitArguments {
   const separator = args.indexOf('--')
@@ -40,7 +40,7 @@ function withoutSeparator(args: readonly string[], takesValue: (flag: string) =>
   }
   if (commandAt === undefined)
     return `The command is missing. Write it after '--':\n  ${line(args, ['<command>', '…'])}`
-  // The arguments of the command may hold a password.
+  // The command's arguments are left out, because they may contain a password.
   const file = args[commandAt] ?? ''
   const command = [/[\s=]/.test(file) ? '<command>' : file, '…']
   return `'--' is missing before the command:\n  ${line(args.slice(0, commandAt), command)}`
@@ -50,7 +50,7 @@ function line(own: readonly string[], command: readonly string[]): string {
   return ['mandate run', ...own.map(quote), '--', ...command.map(quote)].join(' ')
 }
 
-/** With quotes for a shell, so that the line can be pasted. */
+/** Quotes a word for a shell, so that the line can be pasted. */
 export function quote(word: string): string {
   return /^[\w@%+=:,./<>…-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
 }

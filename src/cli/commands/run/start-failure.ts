@@ -7,14 +7,14 @@ export function startFailure(
   code: string,
   message: string,
 ): { readonly exitCode: number; readonly why: string } {
-  // Not 126, because a service manager gives up after that, and these errors pass.
+  // These errors are temporary, so avoid code 126, after which a service manager stops restarting.
   if (['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE'].includes(code))
     return {
       exitCode: exitCode.internal,
       why: `the command could not start (${message}): raise the limit on processes, files or memory`,
     }
   if (code !== 'ENOENT') return { exitCode: exitCode.cannotRun, why: `the command cannot be run: ${message}` }
-  // Not 127, because a service manager gives up after that, and here a restart helps.
+  // A restart helps here, so avoid code 127, after which a service manager stops restarting.
   if (statSync('.', { throwIfNoEntry: false })?.nlink === 0)
     return {
       exitCode: exitCode.internal,

@@ -1,6 +1,6 @@
 /**
- * The supervisor of `run`. It campaigns, runs the command while it leads, and ends with a code that names its origin. A
- * pause of this process must do no harm, so everything with a deadline is done by the guard.
+ * The supervisor of `run` campaigns, runs the command while it leads, and determines the exit code. Pausing this
+ * process must do no harm, so everything that has a deadline is left to the guard.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../../contract/backend.ts'
@@ -25,36 +25,36 @@ import type { SignalInbox } from '../../terminal/signals.ts'
 
 export interface RunParts {
   readonly backend: Backend<Guarantee>
-  /** Closed at the end. */
+  /** The supervisor closes this election when it ends. */
   readonly election: Election<Guarantee>
   readonly guard: GuardLink
   readonly inbox: SignalInbox
   readonly log: RunLog
   readonly env: NodeJS.ProcessEnv
-  /** Says why no candidate is elected. */
+  /** Explains why no candidate can be elected. */
   readonly quorum: QuorumWatch
   /**
-   * Not given to the election, which would release a leadership at once, while the command must be dead first. Null: this
-   * candidate is always healthy.
+   * Null if there is no health check. The election does not get this watch, because it would release the leadership
+   * immediately, whereas the command must be dead first.
    */
   readonly health: HealthWatch | null
-  /** Aborts with the error that has stopped the peer of this process. */
+  /** Aborts with the error that has stopped this process's embedded peer. */
   readonly peerFailed: AbortSignal
   readonly delay: Delay
   /** Null without `--once-per`. */
   readonly once: OncePer | null
 }
 
-/** A guard that dies more often has a cause that starting it again does not remove, such as a limit of memory. */
+/** If the guard dies more often than this, the cause is one that restarts do not fix, such as a memory limit. */
 const GUARD_RESTARTS_MAX = 3
-/** Between a loss and the next campaign, because its cause may still be there. */
+/** The delay between a loss and the next campaign, because the cause of the loss may persist. */
 const AFTER_LOSS_MS = 100
-/** The same after an operator's request, so that another candidate leads first. */
+/** The longer delay after an operator's request, which lets another candidate win first. */
 const AFTER_REQUEST_MS = 1000
-/** For releasing: without it, the successor waits for the lease. */
+/** The time limit for a release. If the release does not finish, the successor waits for the lease. */
 const RESIGN_MAX_MS = 5000
 
-/** The last failure that has held up the present campaign, for the last line of `--wait`. */
+/** The latest failure that has delayed the current campaign. It is shown when `--wait` runs out. */
 export interface Delay {
   reason?: string | undefined
 }
@@ -72,11 +72,13 @@ export class Supervisor {
   #guardsLost = 0
   #commandRun: CommandRun | undefined
   #starts = 0
-  /** The time that the resignation took, if no campaign followed it. Closing gets only the rest. */
+  /**
+   * How long the last resignation took, unless a campaign followed it. It is deducted from the time limit for closing.
+   */
   #resignMs = 0
-  /** Also between two runs of the command. */
+  /** This stays true between two runs of the command. */
   #leads = false
-  /** Aborted with an operator's request to end this leadership, or this candidacy. */
+  /** Aborts with the request when an operator asks this leader or candidate to step down. */
   #handover = new AbortController()
   /** The guard that knows how to release this leadership. */
   #informed: GuardLink | undefined
@@ -135,7 +137,7 @@ export class Supervisor {
     return this.#parts.health?.isHealthy === false ? 'the health check has not passed' : undefined
   }
 
-  /** Undefined: campaign again. */
+  /** Resolves with undefined if `run` should campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
     const { backend, log, health, delay, once } = this.#parts
     const { election, id, wait: waitMs = 0 } = this.#plan
@@ -270,7 +272,7 @@ export class Supervisor {
     const { backend } = this.#parts
     const { id, leaseMs, backend: description } = this.#plan
     if (description.type === 'memory' || backend.releaseSession === undefined) return
-    // The same id and lease give the session that has won.
+    // Sharing with the same id and lease returns the session that won the election.
     const share = await backend
       .share({ candidateId: id, leaseMs }, { signal: this.#stop.signal })
       .catch(() => undefined)
@@ -280,7 +282,7 @@ export class Supervisor {
   }
 
   async #resign(leadership: HeldLeadership, end: CommandEnd): Promise<void> {
-    // Metrics count the reason.
+    // End the leadership with the actual reason, because the metrics count losses by reason.
     if (end.is === 'lost' && this.#request === undefined)
       leadership.end?.(end.reason === 'unhealthy' ? 'unhealthy' : 'expired')
     const to = this.#request?.to ?? null
@@ -320,7 +322,7 @@ export class Supervisor {
     return { code: exitCodeOfSignal(signal), whose: 'mandate', why: `${signal} while no command ran` }
   }
 
-  /** Undefined if the promise rejects, takes longer, or the user is in a hurry. */
+  /** Resolves with undefined if the promise rejects, the limit passes, or the user sends a second stop signal. */
   async #within<T>(limitMs: number, promise: Promise<T>): Promise<T | undefined> {
     const { hurried } = this.#parts.inbox
     return Promise.race([

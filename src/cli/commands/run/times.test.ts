@@ -9,7 +9,7 @@ const failure = { during: 'opening a session', error: new MandateError('INVALID_
 const refusalOf = (graceMs: number) =>
   refusalOfGrant(failure, { leaseMs: 90_000, graceMs, marginMs: 200 }, { type: 'zookeeper', servers: [] })
 
-it('refuses a grace that does not fit into the session that ZooKeeper grants', () => {
+it('refuses a grace period that does not fit into the session that ZooKeeper grants', () => {
   expect(refusalOf(30_000)?.message).toMatch(/lease of 40s.*maxSessionTimeout.*at most/)
   expect(refusalOf(5000)).toBeUndefined()
 })
@@ -21,13 +21,13 @@ const timesOf = (description: BackendDescription, graceMs: number, leaseMs?: num
   )
 const postgres = { type: 'postgres', url: 'postgres://127.0.0.1/app' } as const
 
-it('derives a longer lease only for a grace that needs one', () => {
+it('derives a longer lease only if the grace period needs it', () => {
   expect(timesOf(postgres, 5000).leaseMs).toBe(10_000)
   expect(timesOf(postgres, 30_000).leaseMs).toBe(60_000)
 })
 
 it.each<BackendDescription>([{ type: 'memory' }, { type: 'kubernetes' }, { type: 'zookeeper', servers: [] }])(
-  'finds a lease for a long grace on $type',
+  'finds a lease for a long grace period on $type',
   (description) => {
     const { leaseMs } = timesOf(description, 600_000)
     expect(timesOf(description, 601_000, leaseMs).isLeaseDerived).toBe(false)

@@ -1,4 +1,4 @@
-/** The lease, the grace and the margin of `run`. */
+/** Chooses and validates the lease, the grace period and the kill margin of `run`. */
 import type { BackgroundFailure } from '../../../contract/backend.ts'
 import { isMandateError, MandateError } from '../../../errors.ts'
 import { isEmbedded, type BackendDescription } from '../../../url/description.ts'
@@ -14,10 +14,10 @@ type Times = Pick<RunPlan, 'leaseMs' | 'graceMs' | 'marginMs'>
 
 const LEASE_MS = 3000
 
-/** The keys with which a backend's URL or description chooses a lease. */
+/** The keys that set a lease in a backend's URL or description. */
 const LEASE_KEYS = ['leaseMs', 'ttlMs', 'checkMs', 'sessionMs', 'preset']
 
-/** The grace must fit into the lease. Otherwise the command could outlive the leadership. */
+/** The grace period must fit into the lease. Otherwise the command could outlive the leadership. */
 export function checkTimes(
   { lease, grace }: Pick<Resolved, 'lease' | 'grace'>,
   description: BackendDescription,
@@ -29,7 +29,7 @@ export function checkTimes(
   const isLeaseDerived = !isChosen && graceMs > graceRoomMs(description, usualMs)
   const leaseMs = isLeaseDerived ? leaseFor(graceMs, description, usualMs) : (lease.value ?? usualMs)
   const marginMs = killMarginMs(leaseMs)
-  // Right before a renewal: without room there, one lost message would stop the command.
+  // The grace period must also fit just before a renewal. Otherwise one lost message would stop the command.
   const leftMs = leaseTimes(description, leaseMs).leastRemainingMs
   if (graceMs + marginMs <= leftMs) return { leaseMs, graceMs, marginMs, isLeaseDerived }
   const graceMaxMs = Math.floor(leftMs - marginMs)
@@ -42,7 +42,7 @@ export function checkTimes(
   )
 }
 
-/** The longest grace that fits into a lease. A module is assumed to renew like most stores. */
+/** Returns the longest grace period that fits into a lease. A module is assumed to renew like most stores. */
 function graceRoomMs(description: BackendDescription, leaseMs: number): number {
   const leftMs =
     description.type === 'module'
@@ -52,8 +52,8 @@ function graceRoomMs(description: BackendDescription, leaseMs: number): number {
 }
 
 /**
- * A lease in whole seconds that fits the grace on top of the room in the usual lease. With an exact fit, one late renewal
- * would stop the command.
+ * Returns a lease, in whole seconds, that fits the grace period and still has the slack of the default lease. With an
+ * exact fit, one late renewal would stop the command.
  */
 function leaseFor(graceMs: number, description: BackendDescription, usualMs: number): number {
   const neededMs = graceMs + Math.max(0, graceRoomMs(description, usualMs))
@@ -65,13 +65,16 @@ function leaseFor(graceMs: number, description: BackendDescription, usualMs: num
   }
 }
 
-/** 0 unless this is a client of listed peers. Replicas that find each other may refuse a longer lease. */
+/**
+ * Returns 0 unless this is a client of a fixed peer list, because replicas that use discovery may refuse a longer
+ * lease.
+ */
 function clientLeaseMs(backend: BackendDescription): number {
   if (!isEmbedded(backend) || backend.self !== undefined || backend.discover !== undefined) return 0
   return CLIENT_LEASE_HEARTBEATS * timingIn(backend).heartbeatMs
 }
 
-/** ZooKeeper may grant a shorter session than was asked for. Returns an error if the grace does not fit into that. */
+/** ZooKeeper may grant a shorter session than requested. Returns an error if the grace period does not fit into it. */
 export function refusalOfGrant(
   { error }: BackgroundFailure,
   { leaseMs, graceMs, marginMs }: Times,
@@ -95,8 +98,8 @@ function invalid(option: string, message: string): MandateError<'INVALID_OPTIONS
 }
 
 /**
- * Between SIGKILL and the end of the leadership, for a guard that wakes up late on a busy machine. A killed process stops
- * within a few ms; only freeing its memory takes longer (138 ms for 1 GB).
+ * The time between SIGKILL and the end of the leadership, which allows for a guard that wakes up late on a busy
+ * machine. A killed process stops within a few ms, and only freeing its memory takes longer (138 ms for 1 GB).
  */
 function killMarginMs(leaseMs: number): number {
   return Math.min(200, Math.max(20, leaseMs / 10))

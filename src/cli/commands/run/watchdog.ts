@@ -10,7 +10,7 @@ import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
-/** Each line of the input replaces the list of groups. The argument is a folder to remove afterwards, or empty. */
+/** Each input line replaces the list of groups. The argument is a directory to remove afterwards, or empty. */
 const script = `trap '' HUP INT QUIT TERM USR1 USR2 PIPE TSTP TTIN TTOU
 groups=
 while read -r line; do groups=$line; done
@@ -18,7 +18,7 @@ for group in $groups; do kill -s KILL -- "-$group"; done
 [ -n "$1" ] || exit 0
 for attempt in 1 2 3 4 5 6 7 8 9; do rm -rf -- "$1" && break; sleep 0.1; done`
 
-/** If the shell is killed again and again, somebody does so on purpose. The command still has its guard. */
+/** A shell that keeps dying is being killed on purpose, so stop restarting it. The command still has its guard. */
 const startsMax = 5
 
 export class Watchdog {
@@ -34,13 +34,13 @@ export class Watchdog {
     this.#start()
   }
 
-  /** The process groups to kill from here on, by their ids. */
+  /** Replaces the list of process groups to kill. */
   watch(pgids: readonly number[]): void {
     this.#groups = pgids.join(' ')
     this.#shell?.stdin?.write(`${this.#groups}\n`)
   }
 
-  /** Ends the shell, which kills nothing. */
+  /** Makes the shell exit without killing anything. */
   end(): void {
     this.#ended = true
     this.watch([])
@@ -49,7 +49,8 @@ export class Watchdog {
 
   #start(): void {
     if (this.#ended || this.#starts++ >= startsMax) return
-    // Without an environment: the guard of an outer `run` would find its own variables there, and kill the shell.
+    // The environment is empty, because the guard of an enclosing `run` would find its variables there and kill the
+    // shell.
     const shell = spawn('/bin/sh', ['-c', script, 'mandate-watchdog', this.#folder], {
       stdio: ['pipe', 'ignore', 'ignore'],
       detached: true,
@@ -60,7 +61,7 @@ export class Watchdog {
     // On a machine without a shell, the guard has to be enough.
     shell.once('error', () => undefined)
     shell.stdin.on('error', () => undefined)
-    // The shell must not keep this process alive. On Bun its input is no socket, and keeps nothing alive.
+    // The shell must not keep this process alive. On Bun, stdin is not a socket and needs no unref().
     shell.unref()
     if (shell.pid !== undefined) (shell.stdin as Partial<Socket>).unref?.()
     if (this.#groups !== '') shell.stdin.write(`${this.#groups}\n`)

@@ -1,13 +1,13 @@
-/** The actions of the keys, and a hint for the next one. */
+/** What each key does, and the hint that suggests which key to press next. */
 import type { Action, DemoModel, PeerState } from './model.ts'
 
 export interface ActionKey {
   readonly key: string
   readonly action: Action
   readonly help: string
-  /** The effect on the peer with this id. */
+  /** Describes the key's effect on the peer with this id. */
   readonly effect: (id: string) => string
-  /** Whether the key mends something. Then it needs no chosen peer. */
+  /** Whether the key repairs a fault. Such a key finds its peer by itself. */
   readonly mends: boolean
   readonly fits: (peer: PeerState) => boolean
 }
@@ -85,7 +85,7 @@ export function target({ chosen, leader, peers }: DemoModel): PeerState | undefi
   return peers.find(({ id }) => id === (chosen ?? leader?.id))
 }
 
-/** The peer for this key, or why there is none. */
+/** Returns the peer that this key acts on, or a message that explains why there is none. */
 export function peerFor({ action, mends, fits }: ActionKey, model: DemoModel): PeerState | string {
   const chosen = target(model)
   if (chosen !== undefined && fits(chosen)) return chosen
@@ -94,7 +94,7 @@ export function peerFor({ action, mends, fits }: ActionKey, model: DemoModel): P
   return `${chosen.id} ${chosen.isCut ? 'is cut off: h heals it' : problems[chosen.life]}`
 }
 
-/** Mends what is broken, then goes on to a fault that was not tried yet. */
+/** Suggests repairing a fault if there is one, and otherwise a fault that the user has not tried yet. */
 export function advice(model: DemoModel): string {
   const { peers, leader, interruption, tried, hasMajority } = model
   for (const { key, effect, mends, fits } of actionKeys) {

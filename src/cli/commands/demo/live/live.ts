@@ -20,7 +20,7 @@ import { draw } from './view.ts'
 export interface LiveOptions {
   readonly cluster: DemoCluster
   readonly exclusivity: Exclusivity
-  /** The name of the timing. */
+  /** The name of the timing preset. */
   readonly preset: string
   readonly timing: Timing
   /** Called when the terminal is closed. */
@@ -29,7 +29,7 @@ export interface LiveOptions {
 
 const DRAW_EVERY_MS = 60
 const STATUS_EVERY_MS = 150
-/** The model has taken what it needs from older events. */
+/** Older events can be dropped, because the model has already processed them. */
 const EVENTS_KEPT = 1000
 
 export class LiveDemo {
@@ -55,7 +55,7 @@ export class LiveDemo {
     cluster.log.on('event', (event) => this.#model.apply(event))
   }
 
-  /** Until the user quits. @throws Interrupted */
+  /** Runs until the user quits. @throws Interrupted */
   async play(): Promise<{ readonly takeovers: readonly Takeover[]; readonly ledger: LedgerCount }> {
     const { log } = this.#cluster
     const { peers } = this.#model

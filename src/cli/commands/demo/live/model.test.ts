@@ -3,7 +3,7 @@ import type { DemoEvent } from '../events.ts'
 import { actionKeys, advice, peerFor } from './keys.ts'
 import { DemoModel } from './model.ts'
 
-/** Three peers that are ready, and then these events. */
+/** Returns the model after three peers have become ready and these events have happened. */
 function modelAfter(...events: readonly (readonly [id: string, at: number, event: DemoEvent])[]): DemoModel {
   const model = new DemoModel(['a', 'b', 'c'], 150)
   const starts = ['a', 'b', 'c'].flatMap((id) => [
@@ -39,7 +39,7 @@ describe('the model of the live demo', () => {
     expect(model.leader).toEqual({ id: 'b', token: '7', since: 287.2 })
   })
 
-  it('keeps the first cause: a leader that was cut off loses its lease because of that', () => {
+  it('keeps the first cause when a partitioned leader later loses its lease', () => {
     const model = modelAfter(['a', 10, leads('3')], ['a', 50, command('cut')], ['a', 190, lost('3')])
     expect(model.interruption).toMatchObject({ cause: 'cutting a off', at: 50 })
   })
@@ -83,7 +83,7 @@ describe('the model of the live demo', () => {
     expect([model.missing, model.duplicates]).toEqual([0, 0])
   })
 
-  it('counts lines that are missing or there twice', () => {
+  it('counts missing and duplicate lines', () => {
     const model = modelAfter(['a', 1, wrote('3', 1)], ['a', 2, wrote('3', 3)], ['a', 3, wrote('3', 3)])
     expect([model.missing, model.duplicates]).toEqual([1, 1])
   })
@@ -105,7 +105,7 @@ describe('the keys', () => {
     expect(peerOf('k', model)).toBe('c')
   })
 
-  it('mend the peer that needs it, whichever is chosen', () => {
+  it('repair the faulty peer, whichever peer is selected', () => {
     const model = modelAfter(
       ['a', 10, leads('3')],
       ['b', 20, signal('SIGSTOP')],
@@ -123,7 +123,7 @@ describe('the keys', () => {
   })
 })
 
-it('the advice mends what is broken before it breaks something else', () => {
+it('the hint suggests repairing a fault before it suggests a new one', () => {
   const led = ['a', 10, leads('3')] as const
   expect(advice(modelAfter(led))).toMatch(/^Press k/)
   const killed = [led, ['a', 20, signal('SIGKILL')], ['a', 21, exited]] as const

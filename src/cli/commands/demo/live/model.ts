@@ -12,16 +12,16 @@ export interface PeerState {
   pid: number | null
   life: 'starting' | 'running' | 'paused' | 'dead'
   isCut: boolean
-  /** With which it leads, by its own account. */
+  /** The token with which the peer believes it leads. */
   token: string | null
   /** When its lease ends if nothing renews it. */
   leaseEndMs: number
   refused: number
-  /** Its latest answer about the cluster. */
+  /** The peer's latest status response. */
   view: ClusterView['answers'][number] | null
 }
 
-/** Successive lines of the ledger with one writer. */
+/** Consecutive ledger lines from one writer. */
 export interface LedgerRange {
   readonly id: string
   readonly token: string
@@ -46,7 +46,7 @@ export class DemoModel {
   readonly tried = new Set<Action>()
   readonly #leaseMs: number
   leader: { readonly id: string; readonly token: string; readonly since: number } | null = null
-  /** The cause of the last loss; null while a peer leads. */
+  /** What interrupted the last leadership, or null while a peer leads. */
   interruption: {
     readonly cause: string
     readonly from: string
@@ -57,7 +57,7 @@ export class DemoModel {
   duplicates = 0
   missing = 0
   refused = 0
-  /** The peer that keys act on; null: the leader. */
+  /** The peer that keys act on, or null for the leader. */
   chosen: string | null = null
 
   constructor(ids: readonly string[], leaseMs: number) {
@@ -79,7 +79,7 @@ export class DemoModel {
   }
 
   say(at: number, text: string, tone: Tone = 'plain'): void {
-    // The last words of a process may hold anything.
+    // A crashed process's output may contain control characters.
     this.log.push({ at, text: text.replaceAll(/[\s\p{Cc}]+/gu, ' '), tone })
     if (this.log.length > LOG_LINES_MAX) this.log.shift()
   }
@@ -207,7 +207,7 @@ export class DemoModel {
       this.missing += number - current.last - 1
       current.last = number
     } else {
-      // Lines in between are of the former leader, which was killed before it could report them.
+      // The lines in between were written by the former leader, which was killed before it could report them.
       if (current !== undefined) current.last = number - 1
       this.ledger.push({ id, token, first: current === undefined ? 1 : number, last: number })
     }
@@ -229,7 +229,7 @@ export class DemoModel {
     if (this.leader?.token === token) this.#interrupt(id, `the end of the lease of ${id}`, at)
   }
 
-  /** Only the first cause counts. */
+  /** Records what interrupted the leader. Only the first cause is kept. */
   #interrupt(id: string, cause: string, at: number): void {
     if (this.leader?.id !== id) return
     this.interruption ??= { cause, from: id, fromToken: this.leader.token, at }

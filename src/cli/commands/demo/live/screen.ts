@@ -1,4 +1,4 @@
-/** The terminal of the live demo: the alternate screen without a cursor, and keys as they are pressed. */
+/** Manages the terminal for the live demo: switches to the alternate screen, hides the cursor and reads single keys. */
 import { emitKeypressEvents } from 'node:readline'
 import { writeFully } from '../../../terminal/streams.ts'
 import { COLUMNS_MIN, ROWS_MIN } from './view.ts'
@@ -12,7 +12,7 @@ export interface Terminal {
   readonly env: NodeJS.ProcessEnv
 }
 
-/** Whether this is a terminal with a cursor that can be moved, and large enough, and plain text was not requested. */
+/** Whether the terminal is interactive and large enough, and the user has not asked for plain text. */
 export function canGoLive({ stdin, stdout, env }: Terminal): boolean {
   const { isTTY, columns = 0, rows = 0 } = stdout
   const wantsPlainText = (env['NO_COLOR'] ?? '') !== '' || env['TERM'] === 'dumb'
@@ -37,9 +37,9 @@ export class Screen {
 
   open(): void {
     this.#isOpen = true
-    // The terminal is given back before an error is printed, which the alternate screen would hide.
+    // Restore the terminal before an error is printed, because the alternate screen would hide it.
     for (const event of ['exit', 'uncaughtExceptionMonitor']) process.on(event, this.close)
-    // A shell that stopped this process has changed the terminal.
+    // If the process was suspended, the shell has reset the terminal's mode in the meantime.
     process.on('SIGCONT', this.#enter)
     emitKeypressEvents(process.stdin)
     process.stdin.on('keypress', this.#press).on('end', this.#onClosed).resume()
@@ -52,7 +52,7 @@ export class Screen {
     if (writeFully(1, `\u001b[H${this.#isUtf8 ? text : asciiOf(text)}`) === 'closed') this.#onClosed()
   }
 
-  /** Gives the terminal back. Idempotent. */
+  /** Restores the terminal. Calling it again has no effect. */
   readonly close = (): void => {
     if (!this.#isOpen) return
     this.#isOpen = false

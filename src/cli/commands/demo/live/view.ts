@@ -25,7 +25,7 @@ export const ROWS_MIN = 24
 const BIG_MS = 4000
 const BANNER_ROWS = 5
 
-/** As many lines as the screen has rows. */
+/** Returns exactly one line for each row of the screen. */
 export function draw(model: DemoModel, frame: Frame): readonly string[] {
   const { columns, rows, palette, showsHelp } = frame
   if (columns < COLUMNS_MIN || rows < ROWS_MIN) {
@@ -57,7 +57,7 @@ function fill(lines: readonly string[], rows: number): readonly string[] {
   return Array.from({ length: rows }, (_, row) => lines[row] ?? '')
 }
 
-/** Puts the second text at the right edge. */
+/** Aligns `right` with the right edge of the screen. */
 function spread(left: string, right: string, { columns }: Frame): string {
   const width = stripVTControlCharacters(left + right).length
   return `${left}${' '.repeat(Math.max(1, columns - width))}${right}`
@@ -103,7 +103,7 @@ function peerTable(model: DemoModel, frame: Frame): readonly string[] {
     const leader = view?.elections[0]?.leader
     const known = `${(view?.role ?? '').padEnd(9)} ${String(view?.term ?? '').padStart(5)} ${(leader?.id ?? '-').padStart(6)}`
     const token = shortToken(peer.token ?? leader?.token.toString() ?? '-').padStart(6)
-    // A peer that does not run cannot correct its last answer.
+    // The last status of a stopped or partitioned peer may be stale, so it is dimmed.
     const cells = life === 'running' && !peer.isCut ? `${known} ${token}` : dim(`${known} ${token}`)
     const start = ` ${bold(mark)}${dim(String(index + 1))} ${bold(id.padEnd(3))}${dim(String(pid ?? '').padEnd(8))}`
     const refusals = painted(String(refused).padStart(5), refused > 0 ? 'bad' : 'dim', frame.palette)
@@ -112,7 +112,7 @@ function peerTable(model: DemoModel, frame: Frame): readonly string[] {
   return [dim(head), ...rows]
 }
 
-/** A symbol and a word, so that the colour is not needed. */
+/** Shows the role as a symbol and a word, so that it is readable without colour. */
 function role({ life, isCut, token }: PeerState, { palette }: Frame): string {
   const cell = (text: string, tone: Tone): string => painted(text.padEnd(9), tone, palette)
   if (life === 'starting') return cell('… starts', 'dim')
@@ -122,7 +122,7 @@ function role({ life, isCut, token }: PeerState, { palette }: Frame): string {
   return token === null ? cell('· waits', 'plain') : cell('★ LEADS', 'good')
 }
 
-/** The rest of a lease: the last report of its leader, less the time since then. */
+/** Draws the time left on the lease, counting down from the leader's last report. */
 function leaseBar(
   { token, leaseEndMs, life }: PeerState,
   { nowMs, timing, palette }: Frame,
@@ -140,9 +140,7 @@ function leaseBar(
   )
 }
 
-/**
- * The number of the latest line, and the range of each writer. It shows that no change of leaders interrupts the count.
- */
+/** Shows the latest line number and each writer's range, to demonstrate that a change of leader leaves no gap. */
 function ledger(
   { lastWrote, ledger: ranges, duplicates, missing, refused }: DemoModel,
   frame: Frame,
@@ -166,7 +164,7 @@ function ledger(
   return [spread(latest, counts, frame), `         ${history}`]
 }
 
-/** The latest takeover in big digits for a moment, then a list. */
+/** Shows the latest takeover in big digits for a moment, and then a list of takeovers. */
 function banner({ takeovers }: DemoModel, { nowMs, palette }: Frame): readonly string[] {
   const latest = takeovers.at(-1)
   if (latest === undefined) {
