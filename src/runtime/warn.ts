@@ -98,9 +98,13 @@ async function log(logger: AdviceLogger, warning: Warning): Promise<void> {
     return emit(warning)
   }
   const heard = Object.assign(new Error(message), { name: 'MandateWarning' }, warning)
-  // Node's own listener is left out, because it would print the failure a second time.
   for (const listener of process.rawListeners('warning'))
-    if (listener.name !== 'onWarning') process.nextTick(() => listener.call(process, heard))
+    if (!isPrinterOfNode(listener)) process.nextTick(() => listener.call(process, heard))
+}
+
+/** Node.js prints warnings through a listener, which would repeat what the logger got. The user's may have its name. */
+function isPrinterOfNode(listener: { readonly name: string; toString(): string }): boolean {
+  return listener.name === 'onWarning' && listener.toString().includes('process.noDeprecation')
 }
 
 /** Includes the causes, because `fetch failed` alone does not say what was refused. */

@@ -42,14 +42,16 @@ it('a backend without a logger borrows that of an election', async () => {
   expect(logger.warn.mock.calls).toEqual([['renewal: SMTP timeout [ETIMEDOUT]']])
 })
 
-it('listeners for warnings hear what the logger gets', async () => {
-  const listener = vi.fn()
-  process.on('warning', listener)
-  onTestFinished(() => void process.off('warning', listener))
+it('listeners for warnings hear what the logger gets, and Node.js does not print it', async () => {
+  const heard: Error[] = []
+  const onWarning = (warning: Error): void => void heard.push(warning)
+  const printed = vi.spyOn(console, 'error').mockReturnValue()
+  const written = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  process.on('warning', onWarning)
+  onTestFinished(() => void process.off('warning', onWarning))
   await fail(memory(), recorder())
-  await expect
-    .poll(() => listener.mock.calls)
-    .toMatchObject([[{ name: 'MandateWarning', code: 'ETIMEDOUT' }]])
+  await expect.poll(() => heard).toMatchObject([{ name: 'MandateWarning', code: 'ETIMEDOUT' }])
+  expect([...printed.mock.calls, ...written.mock.calls]).toEqual([])
 })
 
 it('onBackgroundFailure gets every failure, and the logger none', async () => {
