@@ -109,7 +109,7 @@ describe.runIf(process.platform === 'linux')('proof of death', () => {
     expect(await dead()).toEqual([])
   })
 
-  it.runIf(mayUnshare)('tells life from death across pid and network namespaces', async () => {
+  it.runIf(mayUnshare)('tells life from death across pid and network namespaces (needs root)', async () => {
     const { start, dead } = scene()
     const { kill, pid } = await start('plain', ['unshare', ...NAMESPACES])
     expect([pid, await dead()]).toEqual([1, []])
@@ -134,7 +134,7 @@ describe.runIf(process.platform === 'linux')('proof of death', () => {
     expect([await dead(), readdirSync(folder)]).toEqual([[], files])
   })
 
-  it.runIf(process.getuid?.() === 0)("ignores another user's folder", async () => {
+  it.runIf(process.getuid?.() === 0)('ignores the folder of another user (needs root)', async () => {
     const { folder, start, dead } = scene()
     await (await start()).kill()
     chownSync(folder, 65_534, 65_534)
