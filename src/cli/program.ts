@@ -2,7 +2,7 @@
 import { Command, CommanderError, Option } from 'commander'
 import { version } from '../version.ts'
 import { commands } from './commands/index.ts'
-import type { CommandContext, CommandSpec } from './config/command.ts'
+import { commandGroups, type CommandContext, type CommandSpec } from './config/command.ts'
 import type { Setting } from './config/setting.ts'
 import {
   cleanSettings,
@@ -163,7 +163,11 @@ function build(act: Act): Command {
       'after',
       `\nEvery setting has an environment variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
     )
-  for (const spec of commands) addCommand(program, spec, act)
+  for (const [group, heading] of Object.entries(commandGroups)) {
+    program.commandsGroup(heading)
+    for (const spec of commands) if (spec.group === group) addCommand(program, spec, act)
+  }
+  program.commandsGroup('Get help:').helpCommand(true)
   return program
 }
 

@@ -149,6 +149,12 @@ describe('run', { concurrent: true }, () => {
     expect(result.stderr).toContain('shorten it')
   })
 
+  test('help groups the commands by task', async ({ stage }) => {
+    const { stdout } = await stage.finish(['--help'])
+    expect(stdout).toMatch(/^Run a program on one replica:\n {2}run /m)
+    expect(stdout).not.toContain('Commands:')
+  })
+
   test('help has examples and is not an error', async ({ stage }) => {
     const help = await stage.finish(['run', '--help'])
     expect(help.code).toBe(0)

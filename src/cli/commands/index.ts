@@ -1,4 +1,4 @@
-/** Every command of `mandate`, with its flags and the file that it is in. */
+/** Every command of `mandate`, with its flags and the module that implements it. */
 import type { CommandSpec } from '../config/command.ts'
 import { oldFlags } from './serve/old-flags.ts'
 import { settings } from '../config/settings.ts'
@@ -17,7 +17,7 @@ import { demoSettings, keySettings, playgroundSettings } from './tool-settings.t
 const { backend, self, data, config, json } = commonSettings
 const { to, wait, ifToken } = operatorSettings
 
-/** For commands that answer over HTTP only if they are asked to. */
+/** The HTTP settings of commands that listen only if `--http` is set. */
 const optionalHttp = [
   {
     ...settings.http,
@@ -74,6 +74,7 @@ const serveSettings = [
 export const commands: readonly CommandSpec[] = [
   {
     usage: 'run <name>',
+    group: 'campaign',
     summary: 'run a command while this process is the leader, so that only one replica runs it at a time',
     takesElection: true,
     campaigns: true,
@@ -87,6 +88,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'serve [name]',
+    group: 'campaign',
     summary: 'campaign, and report over HTTP whether this process is the leader (a sidecar for any language)',
     takesElection: true,
     campaigns: true,
@@ -100,6 +102,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'peer',
+    group: 'cluster',
     summary: 'vote in a cluster without campaigning',
     settings: [settings.lease, backend, self, data, ...optionalHttp, config, json],
     examples: [
@@ -109,6 +112,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'observe <name>',
+    group: 'inspect',
     summary: 'print the current leader, and then every change',
     takesElection: true,
     settings: [backend, config, json],
@@ -117,6 +121,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'leader <name>',
+    group: 'inspect',
     summary: "print the leader's id; exit 1 if there is none",
     takesElection: true,
     settings: [backend, config, json],
@@ -125,6 +130,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'status [name]',
+    group: 'inspect',
     summary: 'show the cluster and its elections; exit 1 without a quorum, 69 if the backend is unreachable',
     takesElection: true,
     settings: [statusSettings.wait, backend, config, json],
@@ -133,6 +139,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'job <action> <name> <job>',
+    group: 'operate',
     summary:
       'show, trigger, pause, resume or cancel a scheduled job; trigger exits with 1 if the run fails, and with 75 if no replica takes it',
     settings: [jobSettings.wait, backend, config, json],
@@ -145,6 +152,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'members [change] [peers...]',
+    group: 'cluster',
     summary:
       'list the members of a Raft cluster, or change them: add <id=host:port…>, remove <id…> or replace <old> <new=host:port>',
     settings: [wait, backend, config, json],
@@ -157,6 +165,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'bootstrap',
+    group: 'cluster',
     summary: 'bootstrap a cluster from the running replicas (only with discover=…)',
     settings: [backend, config, json],
     examples: ['mandate bootstrap --backend "raft://?discover=dns:billing-peers:7401&expect=3"'],
@@ -164,6 +173,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'recover',
+    group: 'cluster',
     summary:
       'recover from a lost quorum: abandon the missing voters, and bootstrap a new cluster from the rest',
     settings: [recoverSettings.yes, backend, config, json],
@@ -172,6 +182,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'demo',
+    group: 'explore',
     summary:
       'run real peers on this machine, interactively on a terminal and scripted otherwise; exit 1 if a guarantee is violated',
     settings: [...Object.values(demoSettings), json],
@@ -180,6 +191,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'playground',
+    group: 'explore',
     summary: 'watch peers elect a leader in your browser, and inject faults',
     settings: [...Object.values(playgroundSettings), json],
     examples: ['mandate playground', 'mandate playground --port 0'],
@@ -187,6 +199,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'simulate',
+    group: 'explore',
     summary: 'run the whole stack under simulated faults, checking every step; exit 1 on a violation',
     settings: [...Object.values(simulateSettings), json],
     examples: [
@@ -199,6 +212,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'compare',
+    group: 'explore',
     summary: 'compare the embedded engines under the same faults',
     settings: [...Object.values(compareSettings), json],
     examples: [
@@ -209,6 +223,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'resign <name>',
+    group: 'operate',
     summary:
       'ask the leader to stop its work and resign, so that a standby takes over; exit 1 if there is no leader, 75 on timeout',
     takesElection: true,
@@ -218,6 +233,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'transfer <name>',
+    group: 'operate',
     summary:
       'ask the leader to hand over to a standby; exit 1 if that candidate is not campaigning, 75 on timeout',
     takesElection: true,
@@ -230,6 +246,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'doctor [name]',
+    group: 'inspect',
     summary:
       'check this machine and the backend, and suggest fixes; exit 1 on a problem. Without a name, it runs a test election',
     takesElection: true,
@@ -242,6 +259,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'drain',
+    group: 'operate',
     summary:
       'stop all candidates on this machine from leading, and wait until others take over; exit 75 on timeout',
     settings: [...Object.values(drainSettings), config, json],
@@ -250,6 +268,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'undrain',
+    group: 'operate',
     summary: 'let the candidates on this machine lead again',
     settings: [drainSettings.drainFolder, json],
     examples: ['mandate undrain'],
@@ -257,6 +276,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'manifests <name>',
+    group: 'configure',
     summary: 'print the Kubernetes manifests for an election: service account, role and deployment',
     takesElection: true,
     settings: [...Object.values(manifestSettings), json],
@@ -268,6 +288,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'key <role>',
+    group: 'cluster',
     summary:
       'create a client key for an embedded cluster: an observer can watch, a candidate can also lead, and an operator can also change leaders',
     settings: [...Object.values(keySettings)],
@@ -279,6 +300,7 @@ export const commands: readonly CommandSpec[] = [
   },
   {
     usage: 'config print',
+    group: 'configure',
     summary: 'show every setting with its value and where it came from',
     settings: [...Object.values(settings), backend, self, data, config, json],
     examples: ['mandate config print --config mandate.yaml', 'MANDATE_LEASE=5s mandate config print --json'],

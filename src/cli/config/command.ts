@@ -23,9 +23,20 @@ export interface CommandContext {
 /** Resolves with the exit code. */
 export type CommandAction = (context: CommandContext) => Promise<number>
 
+/** The headings of `mandate --help`, in the order in which it shows them. */
+export const commandGroups = {
+  campaign: 'Run a program on one replica:',
+  inspect: 'See who leads, and find problems:',
+  operate: 'Control jobs and leaders:',
+  configure: 'Configure and deploy:',
+  cluster: 'Manage an embedded cluster:',
+  explore: 'Try it out and test it:',
+} as const
+
 export interface CommandSpec {
   /** The name and operands in commander's syntax, such as `observe <name>`. */
   readonly usage: string
+  readonly group: keyof typeof commandGroups
   readonly summary: string
   /** Whether the first operand is the name of an election. */
   readonly takesElection?: true
