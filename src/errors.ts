@@ -102,7 +102,7 @@ export const kindOfCode: Readonly<Record<MandateErrorCode, FailureKind>> = {
   INTERNAL: 'internal',
 }
 
-/** `Symbol.for`, so that an error is recognised across two copies of the package. */
+/** The brand uses `Symbol.for`, so that an error is recognized across two copies of the package. */
 const brand: unique symbol = Symbol.for('mandate.error') as never
 
 export class MandateError<Code extends MandateErrorCode = MandateErrorCode> extends Error {
@@ -209,7 +209,7 @@ export function textOfError(thrown: unknown): string | undefined {
   if (isFetchFailure(message) && isError(cause) && cause.message !== message)
     return `${message}: ${messageOf(cause)}`
   if (typeof message === 'string' && message !== '') return message
-  // A connection that failed at several addresses has a list of errors, and no message.
+  // A connection that has failed at several addresses throws a list of errors without a message.
   if (Array.isArray(errors) && errors.length > 0) return errors.map(messageOf).join('; ')
   if (typeof code === 'string') return code
   return isError(thrown) ? thrown.name : undefined

@@ -1,2 +1,2 @@
-/** Of this package; a test holds it against package.json. */
+/** The package's version. A test checks it against package.json. */
 export const version = '0.3.0'

@@ -1,4 +1,4 @@
-/** Limits the requests that a guard sends at once. */
+/** Limits how many requests a guard has in flight. */
 import { Limiter } from '../waiting/limiter.ts'
 
 const isTimeOut = (error: unknown): boolean =>
@@ -9,8 +9,8 @@ const isTimeOut = (error: unknown): boolean =>
 export type InTurn = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
 
 /**
- * Further requests wait in their order, or until their signal aborts. If a request times out, and no other one was
- * answered meanwhile, the waiting requests reject with the same error.
+ * Further requests are queued in order, until their turn comes or their signal aborts. If a request times out and no
+ * other was answered in the meantime, the queued requests reject with the same error.
  */
 export function atMost(count: number): InTurn {
   const limiter = new Limiter(count, (signal) => signal?.reason)

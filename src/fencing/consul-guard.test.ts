@@ -1,4 +1,6 @@
-/** The requests of the Consul guard. Consul's answers to them are tested in `test/servers/consul/guard.long.test.ts`. */
+/**
+ * Tests the requests that the Consul guard sends. `test/servers/consul/guard.long.test.ts` tests Consul's responses.
+ */
 import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { consulGuard } from './consul-guard.ts'
@@ -41,7 +43,7 @@ it.each(['http://agent:8500/', ' http://agent:8500\r'])('accepts the URL %j', as
   expect(sent).toContain('/v1/txn')
 })
 
-it('has at most 16 requests under way, and a write that waits ends with its signal', async () => {
+it('has at most 16 requests in flight, and lets a signal cancel a queued write', async () => {
   const answers: (() => void)[] = []
   const fetch = (url: string | URL | Request): Promise<Response> =>
     new Promise((resolve) =>
@@ -63,7 +65,7 @@ it('has at most 16 requests under way, and a write that waits ends with its sign
   expect(await writes).toEqual(Array.from({ length: 300 }, () => ({ is: 'written' })))
 })
 
-it('sends the transaction of a write before it reads for writes that wait', async () => {
+it("sends a write's transaction before the reads of queued writes", async () => {
   const { sent, write } = guardWith({ datacenter: 'eu' })
   await Promise.all(Array.from({ length: 100 }, () => write(9_007_199_254_740_993n, 'consul:eu')))
   const before = sent.slice(
@@ -81,7 +83,7 @@ it('distinguishes tokens above 2^53', async () => {
   await expect(write(9_007_199_254_740_994n, 'consul:dc1')).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
 })
 
-it('does not call a leader stale whose entry changes before each transaction', async () => {
+it('does not report a leader as stale if its entry changes before every transaction', async () => {
   const failed = { Errors: [{ OpIndex: 1, What: 'current modify index 13 != 12' }] }
   const fetch = (url: string | URL | Request): Promise<Response> =>
     Promise.resolve(
@@ -94,7 +96,7 @@ it('does not call a leader stale whose entry changes before each transaction', a
   })
 })
 
-it('refuses an answer of another web server', async () => {
+it('rejects a response from a server that is not Consul', async () => {
   const guard = consulGuard({
     datacenter: 'dc1',
     fetch: () => Promise.resolve(new Response('', { status: 404 })),
@@ -147,7 +149,7 @@ it('refuses a layout that does not exist', () => {
   expect(() => consulGuard({ layout: 'keys' as never })).toThrow("expected 'lock' or 'key'")
 })
 
-it('cancels the question for the datacentre with the signal of the write', async () => {
+it("cancels the datacenter lookup when the write's signal aborts", async () => {
   const stop = new AbortController()
   const abort: typeof fetch = async (_url, request) => {
     stop.abort(new Error('too late'))

@@ -1,6 +1,6 @@
 /**
- * Writes into Consul's own store that take effect only while the token is that of the leader. One transaction checks
- * the key of the election and writes. No clock is involved.
+ * A guard for writes to Consul's KV store. A single transaction checks the election's key and applies the writes, so
+ * they take effect only while the token is the leader's. No clock is involved.
  */
 import { setTimeout } from 'node:timers/promises'
 import { ConsulApi, decode64, encode64 } from '../clients/consul/api.ts'
@@ -76,10 +76,10 @@ export interface ConsulGuard {
 /** A transaction has at most 64 operations, and two of them are the check. */
 const WRITES_MAX = 62
 
-/** A leader that changes its metadata changes the entry. It does not do so often enough to overtake this many reads. */
+/** A leader modifies its entry when it updates its metadata, but not often enough to defeat this many attempts. */
 const TRIES = 10
 const REQUEST_MS = 10_000
-/** Each write that is under way needs a connection. An agent closes those of a client beyond 200. */
+/** Each write in flight needs a connection, and an agent allows at most 200 per client. */
 const CONCURRENT_MAX = 16
 
 /** Creates a guard for writes to Consul's KV store. @throws INVALID_OPTIONS */
@@ -105,7 +105,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
     if (options.scope !== undefined) return options.scope
     const call = { timeoutMs: REQUEST_MS, signal }
     datacenter ??= await api.datacenter(call)
-    // The mark exists if the store went back in time. The ACL token may lack the right to read it.
+    // The marker exists if the store was rolled back. The ACL token may lack permission to read it.
     const mark = await api.getKey(`${rootOf({ prefix })}${SCOPE_MARK}`, call).catch((error: unknown) => {
       if (isMandateError(error, 'FORBIDDEN')) return undefined
       throw error
@@ -131,7 +131,8 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       // Deleting this key would free the election while this leader is still valid.
       if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
         throw invalidOption('key', NOT_SHOWN, `one that leaves the election's own key '${Key}' alone`)
-      // One turn for all requests of a write. Otherwise `proclaim` could change the entry while the transaction waits.
+      // All requests of a write share one slot. Otherwise `proclaim` could change the entry while the transaction is
+      // queued.
       return inTurn(signal, async (): Promise<ConsulWriteResult> => {
         const expected = await scopeNow(signal)
         if (fence.scope !== expected) throw foreignScope(fence, expected, 'datacenter, prefix and scope')
@@ -186,9 +187,9 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
         return { status: answer.status, index, text: await answer.text() }
       } catch (error) {
         if (signal?.aborted === true) throw error
-        // Other functions than the global `fetch` have their own error for a time-out.
+        // A custom `fetch` may throw its own error for a timeout.
         const cause: unknown = limit.aborted ? limit.reason : error
-        // `fetch` has one message for all failures.
+        // `fetch` uses the same message for all failures, so use that of its cause.
         const reason = messageOf(Reflect.get(Object(cause), 'cause') ?? cause)
         const message = `Consul at ${url} does not answer: ${reason}`
         const details = { tried: [{ target: url, reason }] }
@@ -199,7 +200,7 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   }
 }
 
-/** Consul takes an absent key for the root of its store. */
+/** The key is required, because Consul treats a missing key as the root of its store. */
 function isWrite(write: unknown): boolean {
   const { verb, key, value = '' } = Object(write) as Readonly<Record<string, unknown>>
   return /^(set|cas|delete|check-|get)/.test(String(verb)) && typeof key === 'string' && isBytes(value)

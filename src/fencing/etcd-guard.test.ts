@@ -1,7 +1,4 @@
-/**
- * The requests of the etcd guard, and how often they are sent. etcd's answers are tested in
- * `test/servers/etcd/fencing.long.test.ts`.
- */
+/** Tests which requests the etcd guard sends. `test/servers/etcd/fencing.long.test.ts` tests etcd's responses. */
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { etcdGuard } from './etcd-guard.ts'
 
@@ -9,10 +6,10 @@ const fence = { token: 7n, scope: '1', election: 'billing' }
 const key = Buffer.from('billing/a1').toString('base64')
 const found = { header: { cluster_id: '1' }, kvs: [{ key }] }
 
-/** The guard reads the key of the leader, and the mark of a store that went back in time. */
+/** The guard reads the leader's key, and then the rollback marker. */
 const looks = ['one:2379/v3/kv/range', 'one:2379/v3/kv/range']
 
-/** Two endpoints. `transacts` gives the answer of the first one to a transaction. */
+/** Creates a guard with two endpoints. `transacts` supplies the first one's response to a transaction. */
 function guardWith(transacts: () => Response | Promise<Response>) {
   const sent: string[] = []
   const answer = async (url: string | URL | Request): Promise<Response> => {
@@ -100,7 +97,7 @@ it('uses the next endpoint after two writes were lost together', async () => {
 it.each([
   [1000, 'two:2379'],
   [0, 'one:2379'],
-])('after its caller gave up a write in %i ms, uses %s', async (afterMs, next) => {
+])('after a write is aborted at %i ms, sends the next one to %s', async (afterMs, next) => {
   vi.useFakeTimers({ toFake: ['performance'] })
   onTestFinished(() => void vi.useRealTimers())
   const stop = new AbortController()
@@ -115,7 +112,7 @@ it.each([
   expect(sent.at(-1)).toBe(`${next}/v3/kv/txn`)
 })
 
-it('does not wait for the login at an endpoint that it has left', async () => {
+it('does not wait for a login at an endpoint that it has abandoned', async () => {
   const answer: typeof fetch = async (url) =>
     (url as string).includes('one:') ? new Promise(() => undefined) : Response.json({ ...found, token: 't' })
   const guard = etcdGuard({ endpoints: ['http://one:2379', 'http://two:2379'], user: 'app', fetch: answer })
@@ -128,14 +125,14 @@ it('does not wait for the login at an endpoint that it has left', async () => {
   expect(await guard.condition(fence)).toEqual({ key: 'billing/a1', createRevision: 7n })
 })
 
-it('says how to mend a full store', async () => {
+it('explains how to fix a full store', async () => {
   const { write } = guardWith(
     () => new Response('etcdserver: mvcc: database space exceeded', { status: 429 }),
   )
   await expect(write()).rejects.toThrow('etcdctl alarm disarm')
 })
 
-it('has at most 64 requests under way', async () => {
+it('has at most 64 requests in flight', async () => {
   let [open, most] = [0, 0]
   const { write } = guardWith(async () => {
     most = Math.max(most, ++open)
@@ -148,7 +145,7 @@ it('has at most 64 requests under way', async () => {
   expect(most).toBe(64)
 })
 
-it('refuses a password that is a number, which etcd would repeat', () => {
+it('refuses a numeric password, which etcd would echo in its error', () => {
   const options = { endpoints: ['http://one:2379'], user: 'app', password: 1234 as never }
   expect(() => etcdGuard(options)).toThrow(/^\D*password\D*$/)
 })

@@ -1,7 +1,7 @@
 /**
- * Writes into etcd that only the leader of an election there can make. One transaction compares the create revision of
- * the leader's key with the token, and writes. The key is removed with its lease, so etcd itself decides, and no clock
- * is involved. The guard uses etcd's own JSON gateway, so it needs no client.
+ * A guard for writes to etcd. A single transaction compares the create revision of the leader's key with the token and
+ * applies the writes. The key is deleted with its lease, so etcd itself decides, and no clock is involved. The guard
+ * uses etcd's JSON gateway, so it needs no client library.
  */
 import { layoutOf, rangeEnd, type LayoutName } from '../clients/etcd/layout.ts'
 import { refusalOf, unauthorized } from '../clients/etcd/refusals.ts'
@@ -75,7 +75,7 @@ const ATTEMPT_MS = 5000
 const CONCURRENT_MAX = 64
 /** An endpoint counts as failed if it was silent for this long when the caller aborted. */
 const SILENT_MS = 200
-/** The keys of so many fences are remembered: those of the elections that one process leads. */
+/** How many leader keys are cached, which is enough for the elections that one process leads. */
 const KNOWN_MAX = 1000
 
 /** Creates a guard for writes to etcd. @throws INVALID_OPTIONS */
@@ -93,8 +93,8 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     const found = known.get(name)
     if (found !== undefined) return found
     const createRevision = fence.token - tokenBase
-    // The token is from before the election moved here. The revision 0 would mean any key in a range, and a missing key
-    // in a comparison.
+    // Such a token predates the election's move to this store. Revision 0 would match any key in a range request, and a
+    // missing key in a comparison.
     if (createRevision <= 0n) throw unknownToken(fence, 'tokenBase')
     const keys = electionPrefix(fence.election)
     const revision = createRevision.toString()
@@ -102,7 +102,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
     const ask = (body: object): Promise<Reply> =>
       gateway.post('/v3/kv/range', body, { repeat: 'always', signal })
     const reply = await ask({ key: base64(keys), range_end: base64(rangeEnd(keys)), ...range })
-    // The mark exists if the store went back in time. A user may lack the right to read it.
+    // The marker exists if the store was rolled back. The user may lack permission to read it.
     const marked = await ask({ key: base64(scopeMark) }).catch((error: unknown) => {
       if (isMandateError(error, 'FORBIDDEN')) return undefined
       throw error
@@ -158,7 +158,7 @@ function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unk
   })
 }
 
-/** The gateway writes numbers of 64 bits as strings. */
+/** The gateway encodes 64-bit numbers as strings. */
 interface Reply {
   readonly header?: { readonly cluster_id?: string; readonly revision?: string }
   readonly kvs?: readonly { readonly key?: string; readonly value?: string }[]
@@ -168,12 +168,12 @@ interface Reply {
 
 class Gateway {
   readonly #endpoints: readonly string[]
-  /** By endpoint, so that no request waits for a login at a silent one. Empty without a user. */
+  /** One login per endpoint, so that no request waits for a login at an unresponsive one. Empty if there is no user. */
   readonly #logins = new Map<string, SharedLogin>()
   readonly #fetch: typeof fetch
-  /** By endpoint, too. */
+  /** One concurrency limit per endpoint. */
   readonly #turns: readonly InTurn[]
-  /** The endpoint for the next request. After a failure it is the following one. */
+  /** The index of the endpoint for the next request. It advances after a failure. */
   #next = 0
 
   constructor({ endpoints, user, password = '', fetch: fetchWith = fetch }: EtcdGuardOptions) {
@@ -193,8 +193,8 @@ class Gateway {
   }
 
   /**
-   * `unless-sent`: a request that a server may have received is not sent to another one. A second write could replace a
-   * later one of the same leader.
+   * With `unless-sent`, a request that one server may have received is not sent to another, because the duplicate could
+   * overwrite a later write of the same leader.
    */
   async post(
     path: string,
@@ -223,7 +223,7 @@ class Gateway {
         const hasFailed = isGivenUp
           ? performance.now() - sentMs >= SILENT_MS
           : !(error instanceof MandateError)
-        // Several requests that fail at one endpoint move on only once.
+        // If several requests fail at one endpoint, the index advances only once.
         if (hasFailed && this.#next === index) this.#next++
         if (isGivenUp || !hasFailed) throw error
         const { cause, message } = error as Error
@@ -256,7 +256,7 @@ class Gateway {
     const answer = await this.#send(`${endpoint}/v3/auth/authenticate`, credentials)
     if ('reply' in answer) return answer.reply.token
     const refusal = refusalOf(answer.said)
-    // As in the backend: without access control there is no auth token.
+    // If authentication is disabled, no auth token is needed. The backend does the same.
     if (refusal?.is === 'no-users') return undefined
     throw refusal?.is === 'final' ? refusal.error : new Error(`${answer.status} ${answer.said}`)
   }
@@ -293,7 +293,7 @@ function base64(value: string | Uint8Array): string {
   return Buffer.from(value).toString('base64')
 }
 
-/** No connection was made, so the server received no request. */
+/** Whether the connection was never established, which proves that the server did not receive the request. */
 function isUnconnected(cause: unknown): boolean {
   const { code, syscall } = fieldsOf(cause)
   if (syscall === 'connect') return true

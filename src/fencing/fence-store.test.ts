@@ -20,7 +20,7 @@ const raise = (...fences: Fence[]): Promise<unknown> =>
     Promise.resolve(),
   )
 
-describe('the file of tokens', () => {
+describe('the token file', () => {
   it('may have a carriage return at the end of its name only if it exists', () => {
     expect(() => fileFenceStore(`${file}\r`)).toThrow('without a trailing line break')
     writeFileSync(`${file}\r`, '')
@@ -53,14 +53,14 @@ describe('the file of tokens', () => {
     expect(readFileSync(join(folder, 'shared.json'), 'utf8')).toContain('"token":"9"')
   })
 
-  it('may become a link after the store was made', async () => {
+  it('may become a link after the store was created', async () => {
     const store = fileFenceStore(file)
     symlinkSync('shared.json', file)
     await store.raise(fence(9n))
     expect(readFileSync(join(folder, 'shared.json'), 'utf8')).toContain('"token":"9"')
   })
 
-  it('is one file, also if it is reached through a linked folder', async () => {
+  it('is recognized as the same file through a linked directory', async () => {
     symlinkSync('.', join(folder, 'current'))
     const [first, second] = [fileFenceStore(file), fileFenceStore(join(folder, 'current', 'tokens.json'))]
     await second.raise(fence(5n))
@@ -68,7 +68,7 @@ describe('the file of tokens', () => {
     await expect(second.raise(fence(6n))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
   })
 
-  it('follows a link that a deploy turns, and outlives the folder of its own link', async () => {
+  it("follows a link that a deploy repoints, and survives the removal of the link's directory", async () => {
     for (const release of ['r1', 'r2']) mkdirSync(join(folder, release))
     symlinkSync('r1', join(folder, 'current'))
     const store = fileFenceStore(join(folder, 'current', 'tokens.json'))
@@ -82,7 +82,7 @@ describe('the file of tokens', () => {
     expect(readFileSync(join(folder, 'r2', 'tokens.json'), 'utf8')).toContain('"token":"6"')
   })
 
-  it('is one file, also for two copies of this module', async () => {
+  it('is shared between two copies of this module', async () => {
     const copy = (await import(`./fence-store.ts${'?copy'}`)) as { fileFenceStore: typeof fileFenceStore }
     expect(copy.fileFenceStore).not.toBe(fileFenceStore)
     const [first, second] = [fileFenceStore(file), copy.fileFenceStore(file)]
@@ -122,13 +122,13 @@ describe('the file of tokens', () => {
   it('is flushed before it is renamed, so the old file stays if that fails', async () => {
     await raise(fence(42n))
     const before = readFileSync(file)
-    // Accepts every write, and refuses to flush.
+    // /dev/null accepts every write, but fails on fsync.
     symlinkSync('/dev/null', `${file}.new`)
     await expect(raise(fence(43n))).rejects.toMatchObject({ syscall: 'fsync' })
     expect(readFileSync(file)).toEqual(before)
   })
 
-  it('needs a folder that exists, because a missing volume would hide the tokens', async () => {
+  it('needs an existing directory, because a missing volume would hide the tokens', async () => {
     const refused = { code: 'INVALID_OPTIONS', message: expect.stringMatching(/its directory must exist/) }
     const store = fileFenceStore(join(folder, 'missing', 'tokens.json'))
     await expect(store.raise(fence(1n))).rejects.toMatchObject(refused)

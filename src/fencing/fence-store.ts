@@ -25,7 +25,7 @@ interface Mark {
 
 const FORMAT = 'mandate-fence-1'
 
-/** The tokens of all elections are in one small file. More than this must be a mistake. */
+/** All tokens are kept in one small file, so more elections than this must be a mistake. */
 const ELECTIONS_MAX = 10_000
 
 /**
@@ -53,7 +53,7 @@ export function fileFenceStore(relativePath: string): FenceStore {
   checkPath('path', relativePath)
   const given = resolve(relativePath)
   let path = targetOf(given)
-  /** A deploy may turn a link, or remove the folder in which it was. */
+  /** Resolves the link again, because a deploy may repoint it or remove the directory that contained it. */
   const follow = (): string => (existsSync(dirname(given)) ? (path = targetOf(given)) : path)
   const shared: TokenFile = tokenFiles.get(given) ??
     tokenFiles.get(path) ?? { marks: undefined, writing: Promise.resolve() }
@@ -65,7 +65,7 @@ export function fileFenceStore(relativePath: string): FenceStore {
     marks.catch(() => (shared.marks = undefined))
     return marks
   }
-  /** Called one at a time. A token becomes visible only when it is durable. */
+  /** Calls are serialized. A token becomes visible only once it is durable. */
   const raise = async (fence: Fence): Promise<void> => {
     const present = await load()
     const { election, scope, token } = fence
@@ -84,7 +84,7 @@ export function fileFenceStore(relativePath: string): FenceStore {
   }
   return {
     async raise(offered) {
-      // A fence from JSON has its token as text, and texts compare in another order.
+      // A fence from JSON has its token as a string, which would be compared alphabetically.
       const fence = checkFence(
         Number.isSafeInteger(offered?.token) ? { ...offered, token: BigInt(offered.token) } : offered,
       )
@@ -127,7 +127,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
   }
 }
 
-/** The folder is not created here. If its volume is not mounted, an empty file would accept every old token. */
+/** The directory is never created, because if its volume is not mounted, a new file would accept every old token. */
 function unusable(path: string, error: unknown): unknown {
   const { code = '', message: reason } = error as NodeJS.ErrnoException
   if (!['ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'EPERM', 'EROFS', 'EBUSY'].includes(code)) return error
@@ -169,19 +169,22 @@ function markOf(value: unknown): Mark {
   return { scope, token: BigInt(token) }
 }
 
-/** A rename would replace a symbolic link, and leave the file that others share. That file may not exist yet. */
+/**
+ * Follows symbolic links, even to a file that does not exist yet. Otherwise the rename would replace the link and leave
+ * the shared file unchanged.
+ */
 function targetOf(path: string, linksLeft = 40): string {
   let real = path
   try {
     real = resolve(realpathSync(dirname(path)), basename(path))
     return linksLeft === 0 ? real : targetOf(resolve(dirname(real), readlinkSync(real)), linksLeft - 1)
   } catch {
-    // It is no link, or its folder is missing.
+    // The path is not a link, or its directory is missing.
     return real
   }
 }
 
-/** Readers always find a complete file, the old one or the new one. */
+/** Replaces the file atomically, so that readers see either the old content or the new. */
 async function write(path: string, marks: ReadonlyMap<string, Mark>): Promise<void> {
   const entries = [...marks].map(([election, { scope, token }]) => [
     election,
@@ -193,7 +196,7 @@ async function write(path: string, marks: ReadonlyMap<string, Mark>): Promise<vo
   const file = await open(temporary, 'w', 0o600)
   try {
     await file.writeFile(text)
-    // Flushed before it is renamed. Otherwise a power failure could leave an empty file.
+    // Flush before the rename, or a power failure could leave an empty file.
     await flush(file, 'sync')
   } finally {
     await file.close()

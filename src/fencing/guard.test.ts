@@ -48,7 +48,7 @@ test('warns of an unknown option of the HTTP guard', () => {
   emitted.mockRestore()
 })
 
-test('reports an option that the guard of a store ignores, and refuses a tokenBase that is text', () => {
+test("a store's guard warns of an unknown option, and refuses a tokenBase that is a string", () => {
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
   checkStoreOptions('consulGuard', { url: 'a', address: 'b', tokenBase: 1n }, ['url'])
   expect(emitted.mock.calls.map(([text]) => text)).toEqual([
@@ -58,20 +58,20 @@ test('reports an option that the guard of a store ignores, and refuses a tokenBa
   expect(() => checkStoreOptions('etcdGuard', { tokenBase: '0' }, [])).toThrow(refusalOf('tokenBase'))
 })
 
-test('refuses the promise of a leadership', () => {
+test("refuses a leadership's promise that was not awaited", () => {
   expect(() => fenceOf(Promise.resolve() as never)).toThrow('await election.campaign()')
 })
 
-test('the guard of PostgreSQL takes a client that returns its rows as a list', async () => {
+test('the PostgreSQL guard accepts a client that returns its rows as an array', async () => {
   const query = () => Promise.resolve([{ scope: 's', token: '1' }] as never)
   await expect(postgresGuard().check({ query }, fence)).resolves.toBeUndefined()
 })
 
-test('the guard of PostgreSQL names what a client needs', async () => {
+test('the PostgreSQL guard says what a client must provide', async () => {
   await expect(postgresGuard().check({} as never, fence)).rejects.toThrow('query(text, values)')
 })
 
-test('the guard of PostgreSQL does not take [rows, metadata] for two rows', async () => {
+test('the PostgreSQL guard does not mistake [rows, metadata] for two rows', async () => {
   const query = () => Promise.resolve([[], { rowCount: 0 }] as never)
   await expect(postgresGuard().check({ query }, fence)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
 })

@@ -52,7 +52,7 @@ export function fenceOf(leadership: {
   return fence
 }
 
-/** What each result of `fenceOf` was made from. */
+/** Maps each result of `fenceOf` to its leadership. */
 const leaderships = new WeakMap<object, object & { readonly isValid?: () => boolean }>()
 
 /** Whether the fence belongs to a leadership of this process that is still valid. */
@@ -100,7 +100,7 @@ export function checkFence(fence: unknown): Fence {
   return fenceWith(token, scope, election)
 }
 
-/** A token that was JSON is decimal text. `end`: the first number that is too large. @throws INVALID_OPTIONS */
+/** Also accepts a decimal string, as in JSON. `end` is the exclusive upper bound. @throws INVALID_OPTIONS */
 export function tokenOf(given: unknown, end = 1n << 63n): bigint {
   const token = typeof given === 'string' && /^\d{1,20}$/.test(given) ? BigInt(given) : given
   if (typeof token === 'bigint' && token > 0n && token < end) return token
@@ -122,7 +122,8 @@ export function checkOptionNames(guard: string, options: unknown, names: readonl
 }
 
 /**
- * Checks the options of a store's guard. Others are only reported, because programs pass the options of their backend.
+ * Checks the options of a store's guard. Unknown ones only cause a warning, because programs pass their backend's
+ * options.
  * @throws INVALID_OPTIONS
  */
 export function checkStoreOptions(guard: string, options: object, names: readonly string[]): void {
@@ -148,7 +149,7 @@ export function checkWriteFields(guard: string, write: object, known: readonly s
       warnOnce(`${guard}() ignores ${name} in a write: its fields are ${known.join(', ')}`)
 }
 
-/** `Buffer.from` would turn other lists and views into zeros, or into nothing. */
+/** Other arrays and views are refused, because `Buffer.from` would turn them into zeros or an empty buffer. */
 export function isBytes(value: unknown): value is string | Uint8Array {
   return (
     typeof value === 'string' ||
@@ -167,7 +168,7 @@ export function checkPath(option: string, path: unknown): void {
   throw invalidOption(option, NOT_SHOWN, 'a path as a string, without a trailing line break')
 }
 
-/** TypeScript programs get this error from the compiler. */
+/** Rejects an advisory leadership at run time. In TypeScript, the compiler already does. */
 function refuseAdvisory(given: object): void {
   if ('token' in given || !('rank' in given)) return
   const message =
@@ -177,13 +178,16 @@ function refuseAdvisory(given: object): void {
   throw new MandateError('INVALID_OPTIONS', message, { option: 'token', value: undefined, expected })
 }
 
-/** The URL of a server without its last slash. Undefined if it has a path, or a password that errors would show. */
+/**
+ * Returns a server's URL without its trailing slash, or undefined if it has a path or a password, which errors would
+ * show.
+ */
 export function serverUrl(given: unknown): string | undefined {
   const url = String(given).trim().replace(/\/$/, '')
   return /^https?:\/\/[^/?#@\s]+$/.test(url) && URL.canParse(url) ? url : undefined
 }
 
-/** The error for an old token. Nothing was written. `newest`: the newest token of the resource, if it is known. */
+/** The error for a stale token, after which nothing was written. `newest` is the resource's newest token, if known. */
 export function staleToken(fence: Fence, newest?: bigint): MandateError<'LEADERSHIP_LOST'> {
   const { token, election } = fence
   const by = newest === undefined ? 'it is no longer that of the leader' : `token ${newest} was here`
@@ -194,7 +198,10 @@ export function staleToken(fence: Fence, newest?: bigint): MandateError<'LEADERS
   )
 }
 
-/** As `staleToken`, if the store has no such leader. `option` names what decides where the guard looks. */
+/**
+ * Like `staleToken`, for a store that has no such leader. `option` names the settings that tell the guard where to
+ * look.
+ */
 export function unknownToken(fence: Fence, option: string): MandateError<'LEADERSHIP_LOST'> {
   const { message, details } = staleToken(fence)
   return new MandateError(
@@ -205,8 +212,8 @@ export function unknownToken(fence: Fence, option: string): MandateError<'LEADER
 }
 
 /**
- * The error for a token of another scope, which is neither older nor newer. Nothing was written. A guard that reads the
- * scope from a store has nothing to reset, and names the `options` that decide where it looks.
+ * The error for a token from another scope, which is neither older nor newer. Nothing was written. A guard that reads
+ * the scope from a store cannot be reset, so it passes the `options` that tell it where to look.
  */
 export function foreignScope(
   fence: Fence,

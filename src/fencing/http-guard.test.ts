@@ -121,7 +121,7 @@ describe('the HTTP guard', () => {
     expect(await statusOf(old)).toBe(412)
   })
 
-  it('remembers the newest token over a restart', async () => {
+  it('remembers the newest token across a restart', async () => {
     expect(await httpGuard({ store: fileFenceStore(file) }).check(requestOf(fence(7n)))).toBeUndefined()
     const again = httpGuard({ store: fileFenceStore(file) })
     expect((await again.check(requestOf(fence(6n))))?.status).toBe(412)
@@ -164,7 +164,7 @@ describe('the HTTP guard', () => {
     expect(answer?.status).toBe(status)
   })
 
-  it('protects a server of node:http, even with election names that are invalid in headers', async () => {
+  it('protects a node:http server, even with election names that are invalid in headers', async () => {
     const guard = httpGuard({ store: fileFenceStore(file) })
     const seen: Fence[] = []
     const server = createServer((request, response) => {
@@ -190,33 +190,36 @@ describe('the HTTP guard', () => {
     }
   })
 
-  it.each(['before', 'after'])('waits for a handler whose client left %s it was let in', async (when) => {
-    const guard = httpGuard({ store: fileFenceStore(file) })
-    const server = createServer().listen(0, '127.0.0.1')
-    await once(server, 'listening')
-    const leader = new AbortController()
-    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
-    fetch(url, { headers: fenceHeaders(fence(1n)), signal: leader.signal }).catch(() => undefined)
-    const [request, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse]
-    if (when === 'after') await guard.node(request, response)
-    leader.abort()
-    await once(response, 'close')
-    if (when === 'before') await guard.node(request, response)
-    const writes: string[] = []
-    const newer = guard.around(requestOf(fence(2n)), () => (writes.push('new'), done()))
-    await pause(200)
-    writes.push('old')
-    response.end()
-    expect(await statusOf(newer)).toBe(200)
-    expect(writes).toEqual(['old', 'new'])
-    server.closeAllConnections()
-    await once(server.close(), 'close')
-  })
+  it.each(['before', 'after'])(
+    'waits for a handler whose client disconnected %s the request was admitted',
+    async (when) => {
+      const guard = httpGuard({ store: fileFenceStore(file) })
+      const server = createServer().listen(0, '127.0.0.1')
+      await once(server, 'listening')
+      const leader = new AbortController()
+      const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
+      fetch(url, { headers: fenceHeaders(fence(1n)), signal: leader.signal }).catch(() => undefined)
+      const [request, response] = (await once(server, 'request')) as [IncomingMessage, ServerResponse]
+      if (when === 'after') await guard.node(request, response)
+      leader.abort()
+      await once(response, 'close')
+      if (when === 'before') await guard.node(request, response)
+      const writes: string[] = []
+      const newer = guard.around(requestOf(fence(2n)), () => (writes.push('new'), done()))
+      await pause(200)
+      writes.push('old')
+      response.end()
+      expect(await statusOf(newer)).toBe(200)
+      expect(writes).toEqual(['old', 'new'])
+      server.closeAllConnections()
+      await once(server.close(), 'close')
+    },
+  )
 
   it.each([
     ['its request', 1000],
     ['the answer', 0],
-  ])('lets a newer token in beside a client that is frozen in the middle of %s', async (_, length) => {
+  ])('admits a newer token although an older client is frozen in the middle of %s', async (_, length) => {
     const guard = httpGuard({ store: fileFenceStore(file), drainMs: 400 })
     const server = createServer().listen(0, '127.0.0.1')
     await once(server, 'listening')
@@ -231,7 +234,7 @@ describe('the HTTP guard', () => {
     await once(server.close(), 'close')
   })
 
-  it('does not cut a request whose handler has not read its large body yet', async () => {
+  it('does not abort a request whose handler has not read its large body yet', async () => {
     const guard = httpGuard({ store: fileFenceStore(file), drainMs: 100 })
     const server = createServer().listen(0, '127.0.0.1')
     await once(server, 'listening')
@@ -249,7 +252,7 @@ describe('the HTTP guard', () => {
 })
 
 describe('the HTTP guard of one election', () => {
-  it('refuses the leader of another, and stores nothing for it', async () => {
+  it("refuses another election's leader, and stores nothing for it", async () => {
     const guard = httpGuard({ store: fileFenceStore(file), election: 'billing' })
     expect(await statusOf(guard.around(requestOf(fence(9n, { election: 'reports' })), done))).toBe(403)
     expect(await statusOf(guard.around(requestOf(fence(1n)), done))).toBe(200)
@@ -289,7 +292,7 @@ it('refuses a request of the old scope if the store answered one of the new scop
   expect(await statusOf(old)).toBe(412)
 })
 
-it('takes false from a store for a refusal', async () => {
+it('treats false from a store as a refusal', async () => {
   const guard = httpGuard({ store: { raise: () => Promise.resolve(false as never) } })
   expect((await guard.around(requestOf(fence(4n)), done)).status).toBe(412)
 })

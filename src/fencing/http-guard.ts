@@ -1,9 +1,9 @@
 /**
- * Checks the token of HTTP requests. A service accepts a request only with the newest token so far, which it stores
- * first.
+ * Checks the tokens of HTTP requests. A service accepts a request only if its token is the newest so far, and stores
+ * that token first.
  *
- * An older request that was accepted may still be writing when a newer token arrives. So the first request with a newer
- * token waits until older requests are answered.
+ * An accepted request may still be writing when a newer token arrives, so the first request with the newer token waits
+ * until the older requests have been answered.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
@@ -66,8 +66,8 @@ export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
 const LOOK_MS = 20
 
 /**
- * Called when a newer token begins to wait. Its result is called after half of `drainMs`, and returns true if the request is
- * not at work any more.
+ * Called when a newer token starts to wait for this request. The returned function is called after half of `drainMs`,
+ * and returns true if the request has finished.
  */
 type Watch = () => () => boolean
 
@@ -92,7 +92,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       },
     )
   const atWork = new AtWork()
-  /** Resolves when the request may continue. The caller calls the result after the answer. */
+  /** Resolves when the request may proceed. The caller must call `leave` once it has responded. */
   const enter = async (
     headers: (name: string) => string | undefined,
     watch?: Watch,
@@ -103,7 +103,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
       return refusal(403, 'FORBIDDEN', `only the leader of election '${election}' writes here`)
     try {
       const arrival = atWork.arrive()
-      // A store in JavaScript may answer in place of throwing.
+      // A store written in JavaScript may return false instead of throwing.
       if (((await store.raise(fence)) as unknown) === false) throw staleToken(fence)
       const leave = atWork.begin(fence, arrival, watch)
       if (leave === undefined) throw staleToken(fence)
@@ -174,7 +174,7 @@ function headersOf({ headers }: Pick<Request, 'headers'>): (name: string) => str
   throw new MandateError('INVALID_OPTIONS', message, { option: 'request' })
 }
 
-/** A response of HTTP/2 has no `closed`. */
+/** An HTTP/2 response has no `closed` property. */
 function isClosed(
   response: ServerResponse & { readonly stream?: { readonly destroyed?: boolean } },
 ): boolean {
@@ -182,8 +182,8 @@ function isClosed(
 }
 
 /**
- * A frozen client leaves its connection open. The guard closes the connection if the handler waits for the client
- * and no byte has moved. Over HTTP/2 a request does not show whether it is complete.
+ * A frozen client leaves its connection open, so the guard closes it if the handler is waiting for the client and no
+ * bytes have moved. HTTP/2 is skipped, because its requests do not show whether they are complete.
  */
 function watchClient(request: IncomingMessage, response: ServerResponse): ReturnType<Watch> {
   const { socket } = request
@@ -199,8 +199,8 @@ function watchClient(request: IncomingMessage, response: ServerResponse): Return
 }
 
 /**
- * A leader that loses or dies closes its connection, while the handler may still write. No event tells when the handler
- * ends a closed response, and it may never do so.
+ * A leader that loses or dies closes its connection, but the handler may still be writing. This polls, because no event
+ * fires when a handler ends a closed response, and it may never do so.
  */
 function whenEnded(response: ServerResponse, untilMs: number, then: () => void): void {
   if (response.writableEnded || performance.now() + LOOK_MS >= untilMs) then()
@@ -227,7 +227,7 @@ function responseOf({ status, body }: Refusal): Response {
   return new Response(body, { status, headers: { 'content-type': 'application/json' } })
 }
 
-/** Accepted requests that are not answered yet. */
+/** Tracks the accepted requests that have not been answered yet. */
 class AtWork {
   readonly #requests = new Set<Fence & { readonly watch: Watch | undefined; readonly leave: () => void }>()
   /** The newest request of each election. Between two scopes, the later arrival counts as newer. */
@@ -235,15 +235,15 @@ class AtWork {
   readonly #waiting = new Set<() => void>()
   #arrivals = 0
 
-  /** Returns the number of a request in the order of arrival. The guard calls it before it asks the store. */
+  /** Assigns a request its arrival number. The guard calls this before it consults the store. */
   arrive(): number {
     return ++this.#arrivals
   }
 
   /**
-   * Returns a function that ends the request. Undefined: a request with a newer token has begun. The store's answers
-   * may arrive in another order than its checks, so this order counts: a newer request looks for older ones after it
-   * has begun.
+   * Registers a request and returns a function that ends it, or undefined if a request with a newer token has already
+   * begun. The store may answer out of order, so the order of these calls decides: a newer request looks for older ones
+   * only after it has registered.
    */
   begin({ election, token, scope }: Fence, arrival: number, watch?: Watch): (() => void) | undefined {
     const newest = this.#newest.get(election)

@@ -7,7 +7,7 @@ import { fenceHeaders, httpGuard } from './index.ts'
 
 const headersOf = (token: bigint) => fenceHeaders({ token, scope: 's', election: 'e' })
 
-it('a client of HTTP/2 that left before its admission does not shut out the next leader', async () => {
+it('an HTTP/2 client that disconnects before it is admitted does not block the next leader', async () => {
   const guard = httpGuard({ store: { raise: () => Promise.resolve() }, drainMs: 200 })
   const server = createServer()
   onTestFinished(() => void server.close())

@@ -54,7 +54,7 @@ it.each(['table', 'elections'] as const)('the statement with %s has no placehold
   expect(guards[kind].sql({ ...fence, election: '$1 ? \\' })).not.toMatch(/[$?\\]/)
 })
 
-it('takes a closed connection for a refusal, unless the leadership is known to be valid', () => {
+it('treats a closed connection as a refusal, unless the leadership is known to be valid', () => {
   const closed = Object.assign(new Error('terminating connection'), { code: '57P01' })
   const codeWhile = (isValid: boolean) => {
     const leadership = { token: 1n, tokenScope: 's', electionName: 'billing', isValid: () => isValid }

@@ -70,7 +70,7 @@ export interface PostgresGuard {
   ): MandateError<'LEADERSHIP_LOST' | 'CLUSTER_MISMATCH'> | undefined
 }
 
-/** A wait that outlasts the limit of the blocking transaction by this much is reported. */
+/** A warning is issued once a wait exceeds the blocking transaction's time limit by this much. */
 const LONG_WAIT_MS = 2000
 const INT_MAX = 2 ** 31 - 1
 
@@ -147,7 +147,7 @@ function electionGuard(options: CheckOptions): PostgresGuard {
 function transactionEntry(table: string, fixIfMissing: string): (client: PostgresClient) => Promise<void> {
   const known = new WeakSet<PostgresClient>()
   return async (client) => {
-    // Asking the server costs a round trip, which a known client saves if it reports its transactions.
+    // Asking the server costs a round trip, which is skipped for a known client that reports its transaction status.
     const mayBeOutside = !known.has(client) || (client.getTransactionStatus?.() ?? 'I') === 'I'
     if (mayBeOutside) await assertInside(client, table, fixIfMissing)
     known.add(client)
@@ -186,7 +186,10 @@ async function readRefusal(client: PostgresClient, table: string, fence: Fence):
   return staleToken(fence, typeof token === 'string' ? BigInt(token) : undefined)
 }
 
-/** The blocking transaction has its own `idleMs`, is this leader's first one, or belongs to a role that this one may not signal. */
+/**
+ * A wait can last this long if the blocking transaction has its own `idleMs`, is this leader's first one, or belongs to
+ * a role that this one may not signal.
+ */
 function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =

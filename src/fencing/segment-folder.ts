@@ -1,6 +1,6 @@
 /**
- * A folder with one file for each segment. It needs a local file system, on which a new file is visible to all
- * processes at once.
+ * A directory with one file per segment. It must be on a local file system, where a new file is visible to all
+ * processes immediately.
  */
 import { open, readdir, stat, type FileHandle } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -9,13 +9,13 @@ import { flush, flushFolder } from '../system/files/flush.ts'
 import { checkPath } from './guard.ts'
 import { durableBytes, SizeFile } from './segment-size.ts'
 
-/** The operations of the ledger on its folder. The process may be killed between any two effects. */
+/** The ledger's operations on its directory. The process may be killed between any two of them. */
 export interface SegmentFolder {
-  /** In any order. */
+  /** Lists the tokens of all segments, in any order. */
   tokens(): Promise<bigint[]>
-  /** Creates an empty segment that is visible to all; undefined if it exists. */
+  /** Creates an empty segment that is visible to all processes. Resolves with undefined if it already exists. */
   create(token: bigint): Promise<SegmentHandle | undefined>
-  /** With `sealing`, the result must survive a power failure, because a seal is about to count it. */
+  /** With `sealing`, the data is flushed to disk, because a seal is about to refer to it. */
   read(token: bigint, purpose: 'looking' | 'sealing'): Promise<Buffer>
   /** How many bytes of the segment are known to be durable. @default 0 */
   durableBytes?(token: bigint): Promise<number>
@@ -39,7 +39,7 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
   return {
     pathOf,
     async tokens() {
-      // A segment whose size file exists has existed, even if it is missing now.
+      // A size file proves that its segment existed, even if the segment is missing now.
       const names = (await namesIn(folder)).map((name) => name.replace(/\.size$/, ''))
       return [...new Set(names)].flatMap(tokenOf)
     },
@@ -69,7 +69,7 @@ export function segmentFolder(folder: string, sync: 'every-write' | 'never'): Se
   }
 }
 
-/** Closes the files of a writer that was dropped. Node.js 26 ends the process when it collects an open file. */
+/** Closes the files of a writer that was garbage-collected, because Node.js 26 exits when it collects an open file. */
 const dropped = new FinalizationRegistry<() => Promise<void>>((close) => void close().catch(() => undefined))
 
 async function handleOf(
@@ -84,7 +84,7 @@ async function handleOf(
   }
   const { ino } = await file.stat({ bigint: true })
   const write = async (bytes: Buffer, position: number): Promise<void> => {
-    // Behind a hole, the line could not be read.
+    // Writing past the end would leave a hole, after which the line could not be read.
     if ((await file.stat()).size < position) throw changedWhileOpen(path, 'cut')
     for (let done = 0; done < bytes.length;) {
       done += (await file.write(bytes, done, bytes.length - done, position + done)).bytesWritten
@@ -98,7 +98,7 @@ async function handleOf(
   return handle
 }
 
-/** A file that was deleted, or replaced by a copy, still takes writes, and nobody reads them. */
+/** Writes to a file that was deleted or replaced still succeed, but nobody would ever read them. */
 async function checkIsStill(path: string, ino: bigint): Promise<void> {
   const found = await stat(path, { bigint: true }).catch((error: NodeJS.ErrnoException) => {
     if (error.code !== 'ENOENT') throw error
@@ -112,7 +112,9 @@ function changedWhileOpen(path: string, how: string): MandateError<'DATA_CORRUPT
   return new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason })
 }
 
-/** The folder is not created here. If its volume is not mounted, an empty ledger would accept every old token. */
+/**
+ * The directory is never created, because if its volume is not mounted, an empty ledger would accept every old token.
+ */
 async function namesIn(folder: string): Promise<string[]> {
   try {
     return await readdir(folder)
@@ -125,7 +127,7 @@ async function namesIn(folder: string): Promise<string[]> {
   }
 }
 
-/** Returns nothing for a name that this module would not write. The file belongs to another program. */
+/** Ignores names that this module would not write, because such files belong to another program. */
 function tokenOf(name: string): bigint[] {
   const digits = /^(\d+)\.segment$/.exec(name)?.[1]
   return digits !== undefined && nameOf(BigInt(digits)) === name ? [BigInt(digits)] : []
@@ -152,7 +154,9 @@ async function openUnlessExists(path: string) {
   }
 }
 
-/** The error of each write after one that failed. It keeps the `code`, although the disk may have room again. */
+/**
+ * The error for every write after a failed one. It keeps the original `code`, although the disk may have room again.
+ */
 export function afterFailedWrite(cause: unknown): unknown {
   if (isMandateError(cause)) return cause
   const message = `an earlier write failed (${messageOf(cause)}), so this writer takes no more lines: resign, and open the ledger with the next token`

@@ -1,18 +1,18 @@
 /**
- * The bytes of one segment: a seal, then numbered lines.
+ * The format of a segment: a seal, followed by numbered lines.
  *
- * Each line is `crc text\n`, with the CRC-32 of the text in eight hex digits. The checksum shows whether a crash has cut
- * the line off, or lost its block.
+ * Each line is `crc text\n`, with the CRC-32 of the text in eight hex digits. The checksum reveals whether a crash has
+ * truncated the line or lost its block.
  *
- * A crash interrupts one write at most, the last one. Every other broken line was complete before, and is damage.
+ * A crash can interrupt only the last write. Any other invalid line was once complete, so it indicates corruption.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 
-/** The facts that a segment contains about all older segments. Readers rely only on them. */
+/** A segment's header, which fixes how much of the older segments counts. Readers rely on nothing else. */
 export interface Seal {
   readonly token: bigint
-  /** The segment that this one follows, and how much of it counts. Null: this is the first. */
+  /** The previous segment and how much of it counts, or null for the first segment. */
   readonly follows: { readonly token: bigint; readonly bytes: number; readonly lines: number } | null
   /** The number of lines that count in all older segments. */
   readonly linesBefore: number
@@ -36,7 +36,7 @@ export interface Segment {
 const NEWLINE = 0x0a
 const CRC_DIGITS = 8
 const SECTOR_BYTES = 512
-/** A leader that decodes a long ledger in one turn of the event loop misses its renewals. */
+/** Decoding yields after this many bytes, because a leader that blocked on a long ledger would miss its renewals. */
 const BYTES_A_TURN = 256 * 1024
 const SEAL_FORMAT = 'mandate-segment-1'
 
@@ -51,14 +51,14 @@ export function encodeLine(number: number, text: string): Buffer {
   return frame(`${number} ${text}`)
 }
 
-/** Bytes that an interrupted write cannot leave. */
+/** Corruption that an interrupted write cannot explain. */
 export interface Damage {
   /** The start of the first incomplete line, in bytes. */
   readonly offset: number
   readonly reason: string
 }
 
-/** Returns undefined while the seal is incomplete: its leader is writing it, or died meanwhile. */
+/** Returns undefined if the seal is incomplete, because its leader is still writing it or has died. */
 export async function decodeSegment(bytes: Buffer, token: bigint): Promise<Segment | undefined> {
   const first = unframe(bytes, 0)
   const seal = first === undefined ? undefined : decodeSeal(first.text)
@@ -76,7 +76,7 @@ export async function decodeSegment(bytes: Buffer, token: bigint): Promise<Segme
 }
 
 /**
- * Tells whether the bytes after the last complete line are damaged. Undefined: there are none, or only the beginning of
+ * Checks the bytes after the last complete line. Returns undefined if there are none, or if they are only the start of
  * an unconfirmed line. `segment` is the result of `decodeSegment` for these bytes.
  */
 export function damageIn(bytes: Buffer, segment: Segment | undefined): Damage | undefined {
@@ -98,8 +98,8 @@ function numberBehind({ seal, lines }: Segment): number {
 }
 
 /**
- * Returns the number of a complete line after an incomplete one. It may begin anywhere, because the line break before
- * it may be damaged. A text may quote lines of this ledger, which have lower numbers.
+ * Returns the number of a valid line after a broken one. It may begin anywhere, because the preceding line break may be
+ * damaged. Lower numbers are ignored, because a line's text may quote earlier lines of this ledger.
  */
 function wholeLineIn(rest: Buffer, brokenNumber: number): number | undefined {
   for (const { index, 1: number } of rest.toString('latin1').matchAll(/(?<!^)(?=[0-9a-f]{8} (\d+) )/g)) {
@@ -114,8 +114,8 @@ function hasOtherEnd(rest: Buffer): boolean {
 }
 
 /**
- * True for a block that never reached the disk although the file was already longer. It is a sector of zeros, or zeros
- * up to the end.
+ * Whether a block never reached the disk although the file had already grown. It then reads as zeros, for a whole
+ * sector or up to the end of the file.
  */
 function hasHole(bytes: Buffer, offset: number): boolean {
   for (let start = offset; start < bytes.length; start += SECTOR_BYTES - (start % SECTOR_BYTES)) {

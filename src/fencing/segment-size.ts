@@ -1,8 +1,8 @@
 /**
- * The file beside a segment that contains how many of its bytes are durable. It shows whether a segment was cut,
- * emptied, removed or replaced by an older copy. Without it, such a segment would look like that of a leader that died
- * early. The file is written after the segment was synced, and is not synced itself. So after a power failure it may
- * contain a smaller number, but never a larger one.
+ * A file beside each segment records how many of its bytes are durable. It reveals a segment that was truncated,
+ * removed or replaced by an older copy, which would otherwise look as if its leader had died early. The file is written
+ * after the segment has been synced, and is not synced itself, so after a power failure its number may be too small but
+ * never too large.
  *
  *     bytes | space | the same again | line feed
  */
@@ -23,11 +23,11 @@ export class SizeFile {
   async write(bytes: number): Promise<void> {
     const digits = bytes.toString().padStart(DIGITS, '0')
     try {
-      // It has the mode of its segment, because each reader of that needs it.
+      // The file gets the same permissions as its segment, because everyone who reads the segment needs it.
       this.#file ??= await open(this.#path, 'w')
       await this.#file.write(`${digits} ${digits}\n`, 0)
     } catch {
-      // The segment itself is written, and only that matters.
+      // A failure is ignored, because the segment itself has been written.
     }
   }
 
@@ -36,7 +36,7 @@ export class SizeFile {
   }
 }
 
-/** Returns 0 if there is no such file, as beside segments of 0.1.0, or if it changes during the read. */
+/** Returns 0 if the file is missing, as for segments written by 0.1.0, or if it changes during the read. */
 export async function durableBytes(segment: string): Promise<number> {
   const text = await readFile(sizePath(segment), 'latin1').catch(() => '')
   return Number(/^(\d{16}) \1\n$/.exec(text)?.[1] ?? 0)

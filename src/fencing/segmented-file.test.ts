@@ -34,7 +34,7 @@ afterEach(async () => {
 
 const pathOf = (token: bigint): string => segmentFolder(folder, 'never').pathOf(token)
 
-/** A ledger without size files, so that tests can cut the last write as a crash does. */
+/** A ledger without size files, so that tests can truncate the last write as a crash would. */
 const withoutSizes = (): SegmentedFile => segmentedFile(folder, { sync: 'never' })
 
 async function opened(token: bigint): Promise<SegmentWriter> {
@@ -118,7 +118,7 @@ describe('a ledger of segments', () => {
     await writer.append('one')
     const whole = readFileSync(pathOf(3n)).length
     const size = readFileSync(`${pathOf(3n)}.size`)
-    // Other users that may read the segment need it, too.
+    // Other users who may read the segment need the size file too.
     expect(statSync(`${pathOf(3n)}.size`).mode).toBe(statSync(pathOf(3n)).mode)
     await writer.append('two')
     const both = readFileSync(pathOf(3n))
@@ -291,7 +291,7 @@ describe('a ledger of segments', () => {
   })
 })
 
-/** Stops before the effect number `count` of this kind until `resume`. */
+/** Pauses before the `count`th operation of this kind, until `resume` is called. */
 function pausedBefore(segments: MemorySegments, effect: string, count: number) {
   let resume = (): void => undefined
   let reached = (): void => undefined
@@ -374,13 +374,13 @@ describe('races between leaders', () => {
   })
 })
 
-/** One leader of the random histories. It opens, appends, and may be killed before any effect on the folder. */
+/** A leader in the random histories. It opens the ledger, appends, and may be killed before any operation. */
 interface Actor {
   readonly token: bigint
   readonly lines: number
-  /** About how many effects of others come before its start. */
+  /** Roughly how many operations of other leaders come before it starts. */
   readonly delay: number
-  /** Effects on the folder until it is killed. */
+  /** How many operations it performs before it is killed. */
   readonly lives: number
 }
 
@@ -389,7 +389,7 @@ interface History {
   readonly refused: string[]
 }
 
-/** Goes on after a refusal, as an incorrect program would. */
+/** Keeps writing after a refusal, as an incorrect program would. */
 async function act(actor: Actor, segments: MemorySegments, history: History): Promise<void> {
   for (let effect = 0; effect < actor.delay; effect++) await segments.tokens()
   const result = await segmentedFile('memory', { segments: segments.usedBy(actor.lives) }).open(actor.token)
@@ -417,7 +417,7 @@ const actors = fc
   )
   .map((list): readonly Actor[] => list)
 
-describe('in any order of effects, with leaders that are killed at any point', () => {
+describe('with any interleaving of operations, and leaders that are killed at any point', () => {
   it('the ledger has every confirmed line, no refused one, and no gap in the numbers', async () => {
     await fc.assert(
       fc.asyncProperty(fc.scheduler(), actors, async (scheduler, cast) => {
@@ -475,7 +475,7 @@ it.each([true, 'always'])('refuses sync: %s, which would mean never', (sync) => 
   expect(() => segmentedFile('.', { sync: sync as never })).toThrow("expected 'every-write' or 'never'")
 })
 
-it('lets the event loop turn while it decodes a long segment', async () => {
+it('yields to the event loop while it decodes a long segment', async () => {
   const lines = Array.from({ length: 100 }, (_, index) => encodeLine(index + 1, 'x'.repeat(10_000)))
   const bytes = Buffer.concat([encodeSeal({ token: 1n, follows: null, linesBefore: 0 }), ...lines])
   let hasTurned = false

@@ -1,14 +1,15 @@
 /**
- * A ledger of numbered lines that only the holder of the newest token can extend. It is the resource's part of fencing.
+ * A ledger of numbered lines that only the holder of the newest token can extend. It is an example of a fenced
+ * resource.
  *
- * A file has no compare-and-swap. So each token has a segment of its own, and a new leader's segment begins with a
- * *seal*: which segment it follows, and how much of that counts. Only the seals decide which lines are in the ledger.
- * Lines that an older leader adds after the seal do not count.
+ * Files have no compare-and-swap, so each token gets its own segment. A new leader's segment begins with a *seal*,
+ * which names the previous segment and says how much of it counts. The seals alone decide which lines are in the
+ * ledger, and lines that an older leader adds after the seal do not count.
  *
- * Confirmed lines are safe because of an order, as in Dekker's algorithm. A new leader first makes its segment visible,
- * and then measures the older one. A writer first writes, and then looks for a newer segment. If the writer sees none,
- * every later leader measures after that write, and counts the line. If it sees one, the seal decides whether the line
- * is confirmed or refused.
+ * Confirmed lines are safe because of the order of steps, as in Dekker's algorithm. A new leader first makes its
+ * segment visible, and then measures the older one. A writer first writes, and then looks for a newer segment. If the
+ * writer sees none, every later leader measures after that write, and counts the line. If it sees one, the seal decides
+ * whether the line is confirmed or refused.
  */
 import { MandateError } from '../errors.ts'
 import { tokenOf } from './guard.ts'
@@ -29,7 +30,7 @@ export interface SegmentedFileOptions {
 }
 
 export interface LedgerLine {
-  /** Counts from 1, without gaps, over all tokens. */
+  /** Lines are numbered from 1 without gaps, across all tokens. */
   readonly number: number
   /** The token of the leader that wrote it. */
   readonly token: bigint
@@ -90,7 +91,7 @@ export interface SegmentedFile {
 }
 
 const LINE_BYTES_MAX = 64 * 1024
-/** Node.js reads no larger file at once. */
+/** Node.js cannot read a larger file in one call. */
 const SEGMENT_BYTES_MAX = 2 ** 31 - 1
 const WAITING_MAX = 1024
 /** A file name has room for 20 digits. */
@@ -189,7 +190,7 @@ class Writer implements SegmentWriter {
 
   async #append(text: string): Promise<AppendResult> {
     if (this.#failure !== undefined) throw this.#failure.error
-    // This check decides nothing. It only keeps the lines of former leaders out of the file.
+    // Safety does not depend on this check. It only keeps a former leader's lines out of the file.
     const before = await this.#lookForNewer()
     if (before !== undefined) return { is: 'refused', by: before }
     const number = this.#number
@@ -198,7 +199,7 @@ class Writer implements SegmentWriter {
       checkSize(this.#position + bytes.length)
       await this.#handle.write(bytes, this.#position)
     } catch (error) {
-      // A part of the line may be in the file, and may be sealed. No other text may be written over it.
+      // Part of the line may be in the file and may already be sealed, so nothing else may be written over it.
       this.#failure = { error: afterFailedWrite(error) }
       throw error
     }
@@ -239,7 +240,7 @@ async function readLedger(segments: SegmentFolder): Promise<LedgerContents> {
   const settled = !tokens.some((token) => last === undefined || token > last.seal.token)
   let ignored = 0
   for (const token of tokens) {
-    // The last segment has no seal after it, so lines that were added since this read are not outdated.
+    // No seal limits the last segment, so lines that were added to it since the read are not stale.
     if (token === last?.seal.token) continue
     ignored += (await wholeLines(segments, token)) - (counted.get(token) ?? 0)
   }
@@ -254,7 +255,7 @@ async function tip(
 ): Promise<Segment | undefined> {
   const tokens = (await segments.tokens()).filter((token) => below === undefined || token < below)
   for (const token of tokens.toSorted(descending)) {
-    // Read before the segment, because its leader may be writing.
+    // Read the size before the segment, because its leader may still be appending.
     const durable = (await segments.durableBytes?.(token)) ?? 0
     const bytes = await segments.read(token, purpose)
     const segment = await decodeSegment(bytes, token)

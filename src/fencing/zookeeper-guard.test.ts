@@ -34,7 +34,7 @@ it('names the servers that it could not reach', async () => {
   await guard.close()
 })
 
-it.each([{ cert: 'cert.pem' }, { ca: ['ca.pem'] }])('refuses the path in tls: %j', (tls) => {
+it.each([{ cert: 'cert.pem' }, { ca: ['ca.pem'] }])('refuses a file path in tls: %j', (tls) => {
   expect(() => zookeeperGuard({ servers: ['127.0.0.1:1'], tls })).toThrow('PEM strings, not paths')
 })
 

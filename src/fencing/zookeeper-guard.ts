@@ -1,7 +1,6 @@
 /**
- * Writes into ZooKeeper that only the leader of an election there can make. One transaction checks that the leader's
- * own znode exists, and writes. The znode is removed with its session, so the ensemble itself decides, and no clock is
- * involved.
+ * A guard for writes to ZooKeeper. A single transaction checks that the leader's znode exists and applies the writes.
+ * The znode is deleted with its session, so the ensemble itself decides, and no clock is involved.
  */
 import { hasPemTexts, PEM_TEXTS } from '../system/tls/pem-texts.ts'
 import { ZooKeeperClient } from '../clients/zookeeper/client.ts'
@@ -79,9 +78,9 @@ export interface ZooKeeperGuard {
 }
 
 const CONNECT_MS = 5000
-/** How long the guard waits for an answer. The client itself would look for a server forever. */
+/** How long the guard waits for a response. The client itself would keep looking for a server forever. */
 const ANSWER_MS = 5000
-/** The largest size of an operation besides its path and data: version, flags and ACL. */
+/** The most bytes that an operation needs besides its path and data, for the version, flags and ACL. */
 const OPERATION_BYTES = 100
 /** The number of tokens whose znode is remembered. */
 const KNOWN_MAX = 1000
@@ -101,7 +100,7 @@ export function zookeeperGuard(options: ZooKeeperGuardOptions): ZooKeeperGuard {
 
 class Guard implements ZooKeeperGuard {
   readonly #options: ZooKeeperGuardOptions & { readonly chroot: string; readonly frameBytesMax: number }
-  /** The znodes by election and token. The name of a znode is never used again, so it is looked up once. */
+  /** Caches the znodes by election and token. A znode's name is never reused, so one lookup is enough. */
   readonly #known = new Map<string, string>()
   #client: ZooKeeperClient | undefined
   #isClosed = false
@@ -171,7 +170,9 @@ class Guard implements ZooKeeperGuard {
     throw new MandateError('LIMIT_EXCEEDED', message, { limit: 'bytes of a transaction', value, max })
   }
 
-  /** Finds the znode whose czxid is the token. It leads or is gone, because candidates before it can only leave. */
+  /**
+   * Finds the znode whose czxid is the token. If it still exists, it leads, because no candidate can get ahead of it.
+   */
   async #nodeOf(fence: Fence): Promise<string> {
     const key = `${fence.scope} ${fence.token} ${fence.election}`
     const known = this.#known.get(key)
@@ -208,7 +209,7 @@ class Guard implements ZooKeeperGuard {
   /** If no answer arrives in time, the session is dropped. The next call opens another one. */
   async #answer<T>(ask: (client: ZooKeeperClient) => Promise<T>): Promise<T> {
     const client = this.#session()
-    // After twice its timeout without an answer the session has surely expired.
+    // A session that has had no response for twice its timeout has certainly expired.
     const waitMs = Math.min(ANSWER_MS, 2 * client.timeoutMs)
     const timer = setTimeout(() => client.abandon(), waitMs)
     try {
@@ -242,7 +243,7 @@ const PATH = /^(\/[^/]+)+$/
 const malformed = (): MandateError =>
   invalidOption('writes', NOT_SHOWN, "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
 
-/** New znodes belong to the guard's credentials, if it has any. Otherwise everybody has all rights. */
+/** New znodes are restricted to the guard's credentials if it has any, and are open to everyone otherwise. */
 function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   if (typeof write !== 'object' || write === null) throw malformed()
   checkWriteFields('zookeeperGuard', write, ['create', 'set', 'delete', 'data', 'version'])
@@ -253,7 +254,7 @@ function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   if ('create' in write)
     return { op: 'create', path, data: Buffer.from(write.data), acl: aclOf(policy), mode: 'persistent' }
   const { version = -1 } = write
-  // The encoder would throw in the middle of a frame, and spoil the next request.
+  // The encoder would throw in the middle of a frame, which would corrupt the next request.
   if (typeof version === 'bigint' || !(Math.abs(version) < 2 ** 31))
     throw invalidOption('version', NOT_SHOWN, 'a 32-bit integer, not a bigint')
   return 'set' in write

@@ -1,4 +1,4 @@
-/** Turns the options that backends share into those of `defineBackend` and `defineStore`. */
+/** Converts the options that all backends share into those of `defineBackend` and `defineStore`. */
 import type { LeaseTiming } from '../contract/backend.ts'
 import type { ClockOption } from '../contract/clock-option.ts'
 import type { CommonOptions } from '../contract/common-options.ts'
@@ -19,7 +19,7 @@ export function backendOptions(
     timing,
     clock: options.clock ?? systemClock(onClockStep === undefined ? {} : { onClockStep }),
     random: options.random,
-    // A test with its own clock must not meet real processes.
+    // A test with its own clock must not interact with real processes on the machine.
     neighbours: options.clock === undefined ? machineNeighbours() : null,
     onBackgroundFailure: options.onBackgroundFailure,
     logger: options.logger,

@@ -217,7 +217,7 @@ describe('sessions', () => {
     expect((await second).session.scope).toBe('test')
   })
 
-  it('are aborted when all callers have given up, and closed if they open all the same', async () => {
+  it('are aborted when all callers have given up, and closed if they open anyway', async () => {
     const opened = gate<Session>()
     let aborted = false
     const { backend, calls, session } = scene({
@@ -261,7 +261,7 @@ describe('sessions', () => {
     expect(calls.slice(-2)).toEqual(['close session', 'stop'])
   })
 
-  it('open after the earlier session has ended, which would count as a duplicate', async () => {
+  it('open only after the previous session has ended, which would otherwise count as a duplicate', async () => {
     const closed = gate<void>()
     const opens: string[] = []
     const { backend, session } = scene({

@@ -106,7 +106,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   readonly #neighbours: Neighbours | undefined
   readonly #driver: SharedResource<BackendDriver<G>>
   readonly #observer: SharedResource<OpenObserver<G>>
-  /** By candidate id and lease. Two leases of one id need two sessions. */
+  /** Keyed by candidate id and lease, because one id with two leases needs two sessions. */
   readonly #sessions = new Map<string, SharedResource<OpenSession<G>>>()
   readonly #beforeClose = new Set<() => Promise<void>>()
   readonly #calls = new OpenCalls()
@@ -192,7 +192,10 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     return share
   }
 
-  /** One candidate with two leases has two sessions. The store mistakes the second one for another process. */
+  /**
+   * Explains a DUPLICATE_ID that this backend has caused itself. One candidate with two leases has two sessions, and
+   * the store mistakes the second for another process.
+   */
   #ownTwin(candidateId: string, leaseMs: number): MandateError | undefined {
     for (const [key, { idle }] of this.#sessions) {
       const [id, otherMs] = JSON.parse(key) as [string, number]
@@ -248,7 +251,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.#calls.end()
   }
 
-  /** `releaseOnExit` is that of the first share. */
+  /** `releaseOnExit` comes from the first caller that shares the session. */
   #session(
     key: string,
     request: SessionRequest & { readonly leaseMs: number },
@@ -341,7 +344,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     checkElectionName(request?.election, this.capabilities)
     if (request.to !== null) checkCandidateId(request.to, 'to')
     const token: unknown = request.token
-    // JSON has tokens as text, and text never equals a leader's token.
+    // A token from JSON is a string, which would never equal the leader's token.
     if (typeof token !== 'bigint') {
       const message = `token is of type ${typeof token}: pass a bigint`
       throw new MandateError('INVALID_OPTIONS', message, {
@@ -388,14 +391,14 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   #callBeforeClose(o: ShareOptions): () => void {
     const { beforeClose } = o
     if (beforeClose === undefined) return () => undefined
-    // Each share needs a function of its own, because one election may hold two shares with one callback.
+    // Wrap the callback, because one election may register the same one for two shares and the set would merge them.
     const call = (): Promise<void> => beforeClose()
     this.#beforeClose.add(call)
     return () => void this.#beforeClose.delete(call)
   }
 }
 
-/** Embedded peers and backends whose elections end with their process notice a death by themselves. */
+/** Embedded peers, and backends whose elections end with their process, detect a dead process without this help. */
 function neighboursFor<G extends Guarantee>(
   driver: BackendDriver<G>,
   { neighbours, clock }: BackendOptions,
@@ -428,7 +431,7 @@ function environment(options: BackendOptions): BackendEnv {
     clock,
     random,
     report: (failure) => {
-      // The listener belongs to the user. An error in it must not end a renewal, nor the process.
+      // The listener is the user's code, so its errors must not break a renewal or crash the process.
       const told = (async () => (failure.isAdvice === true ? advise : report)(failure))()
       told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },

@@ -1,4 +1,4 @@
-/** Makes a `Backend` of a store's driver. Drivers that return sessions of their own are used as they are. */
+/** Adapts a `StoreDriver` to a `BackendDriver`, by wrapping each of its sessions in a `ManagedSession`. */
 import { defineBackend } from './define-backend.ts'
 import type { BackendOptions } from './define-backend.ts'
 import type { Backend, BackendDriver, BackendEnv, LeaseTiming } from '../contract/backend.ts'

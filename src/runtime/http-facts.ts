@@ -30,7 +30,7 @@ export async function httpFacts(
 export function factsIn(json: string, versionField: string, dateHeader = ''): StoreFacts {
   return {
     version: new RegExp(`"${versionField}"\\s*:\\s*"([^"]+)"`).exec(json)?.[1],
-    // The header has whole seconds, so half of one is the best guess.
+    // The Date header is rounded down to whole seconds, so adding half a second gives the best estimate.
     wallMs: Date.parse(dateHeader) + 500,
   }
 }

@@ -2,7 +2,7 @@ import { lastingCause } from '../errors.ts'
 import type { LeaderRecord, ObserveEvents } from '../contract/backend.ts'
 import { wentBack } from './store-history.ts'
 
-/** Passes each state to an observer once. A token below an earlier one is reported as `unknown`. */
+/** Passes each state to an observer once. A token lower than an earlier one is reported as `unknown`. */
 export class LeaderNews implements ObserveEvents {
   readonly #on: ObserveEvents
   #told = ''
@@ -14,7 +14,7 @@ export class LeaderNews implements ObserveEvents {
 
   led(leader: LeaderRecord): void {
     const { id, token, metadata } = leader
-    // The observer would ignore it as an older state.
+    // If this were passed on as `led`, the observer would ignore it as stale.
     if (token < this.#newest)
       return this.#tell('went back', () => this.#on.unknown(wentBack('the token', this.#newest, token)))
     this.#newest = token
@@ -26,7 +26,7 @@ export class LeaderNews implements ObserveEvents {
   }
 
   unknown(cause: unknown): void {
-    // An outage may end in a refusal.
+    // The cause is part of the key, so that an outage that turns into a refusal is reported again.
     this.#tell(`unknown ${lastingCause(cause)}`, () => this.#on.unknown(cause))
   }
 

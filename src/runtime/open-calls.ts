@@ -3,7 +3,9 @@ import { onAbort } from '../waiting/abort.ts'
 import { allowManyListeners, signalIn } from '../waiting/call-signal.ts'
 import { MandateError } from '../errors.ts'
 
-/** The calls of a backend that belong to no election, and wait until a peer answers. */
+/**
+ * Tracks the backend's calls that belong to no election, so that closing it can abort those still waiting for a peer.
+ */
 export class OpenCalls {
   readonly #stops = new Set<AbortController>()
 

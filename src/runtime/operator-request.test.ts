@@ -63,7 +63,7 @@ describe('an operator’s request', () => {
     ['nobody leads', (stage: ReturnType<typeof scene>) => stage.vacant()],
     ['a later leadership is current', (stage: ReturnType<typeof scene>) => stage.led(9n)],
     ['an earlier one is current', (stage: ReturnType<typeof scene>) => stage.led(5n)],
-  ])('is answered "over" without asking the leader if %s', async (_, tell) => {
+  ])('resolves with "over" without asking the leader if %s', async (_, tell) => {
     const stage = scene()
     const asking = stage.begin()
     tell(stage)
@@ -82,7 +82,7 @@ describe('an operator’s request', () => {
     expect(seen.asked[0]?.aborted).toBe(true)
   })
 
-  it.each([0, 1])('rejects when its signal aborts, or has aborted before (%i)', async (later) => {
+  it.each([0, 1])('rejects when its signal aborts, or has already aborted (%i)', async (later) => {
     const { seen, begin, led } = scene()
     const stop = new AbortController()
     if (later === 0) stop.abort()

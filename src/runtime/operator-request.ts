@@ -7,7 +7,7 @@ import { cancelled, onAbort } from '../waiting/abort.ts'
 
 export interface AskingParts {
   readonly observer: Observer
-  /** The request as the driver sends it. */
+  /** Sends the request through the driver. */
   ask(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
 }
 
@@ -23,7 +23,7 @@ export async function askHolder(
   const aborted = new Promise<never>((_, reject) => {
     onAbort(stop.signal, () => reject(cancelled(stop.signal, 'the request to the leader')))
   })
-  // When `stop` aborts at the end, this promise may have no listener.
+  // `stop` also aborts during cleanup, when nothing may be awaiting this promise any more.
   aborted.catch(() => undefined)
   try {
     if ((await Promise.race([watch.first, aborted])) === 'over') return 'over'
@@ -37,9 +37,9 @@ export async function askHolder(
   }
 }
 
-/** Follows an election until one leadership of it has surely ended. Unknown states change nothing. */
+/** Watches an election until a given leadership has certainly ended. `unknown` states are ignored. */
 class TokenWatch {
-  /** Whether the leadership was current at the first look. */
+  /** Whether the leadership was current when the election was first read. */
   readonly first: Promise<'stands' | 'over'>
   readonly ended: Promise<'ended'>
   readonly #observation: { close(): void }
@@ -50,7 +50,7 @@ class TokenWatch {
     this.first = new Promise((resolve) => (looked = resolve))
     this.ended = new Promise((resolve) => (end = resolve))
     const over = (): void => {
-      // Only the first call of each has an effect.
+      // Resolving a promise again has no effect.
       looked('over')
       end('ended')
     }

@@ -36,7 +36,7 @@ describe.each(Object.entries(backends))('%s', (_, create) => {
   })
 })
 
-it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged authority', async (name) => {
+it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged CA certificate', async (name) => {
   const [first = '', second = ''] = rootCertificates
   const reportsOf = async (ca: string): Promise<readonly string[]> => {
     const reports: string[] = []
@@ -50,7 +50,7 @@ it.each(['etcd', 'consul', 'zookeeper'])('%s warns once of a damaged authority',
   ])
 })
 
-it('warns of a kubeconfig whose authorities hold no certificate, but not of one without any', () => {
+it('warns of a kubeconfig whose CA data holds no certificate, but not of one without CA data', () => {
   expect(damagedAuthority({ ca: '/etc/ca.pem' }, 'kubeconfig')?.message).toContain('hold no certificate')
   expect(damagedAuthority({ ca: undefined }, 'kubeconfig')).toBeUndefined()
 })

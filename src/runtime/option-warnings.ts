@@ -1,4 +1,4 @@
-/** Options that look like a mistake. They are not refused, because running replicas may rely on them. */
+/** Warnings about options that look like mistakes. They are not refused, because running replicas may rely on them. */
 import { MandateError } from '../errors.ts'
 import { pemOf, type Pem } from '../system/tls/pem.ts'
 import type { BackendEnv } from '../contract/backend.ts'
@@ -18,7 +18,9 @@ export function warningOnce<Driver>(
   }
 }
 
-/** An authority that OpenSSL skips. Connections fail only when the servers get certificates of that one. */
+/**
+ * Warns of a CA certificate that OpenSSL would skip. Connections would fail only once the servers switch to that CA.
+ */
 export function damagedAuthority(
   tls: boolean | { readonly ca?: Pem | readonly Pem[] | undefined } | undefined,
   option = 'tls',

@@ -1,16 +1,16 @@
-/** Keeps a log readable: an outage may be noticed ten times a second, and by thousands of elections. */
+/** Throttles the log, because an outage may be noticed ten times a second and by thousands of elections. */
 
 const WINDOW_MS = 60_000
-/** The most lines in a minute for failures that differ only in names and numbers. */
+/** The maximum number of lines per minute for failures that differ only in names and numbers. */
 const SIMILAR_MAX = 10
-/** The most kinds of failures in a minute that are told apart. The rest count as one kind. */
+/** At most this many kinds of failure are distinguished per minute. All further ones count as a single kind. */
 const KINDS_MAX = 30
 
 /** A failure, and a function that logs it under the given activity. */
 export interface Occurrence {
   readonly during: string
   readonly reason: string
-  /** `isFirst`: nothing similar was logged in this minute. */
+  /** `isFirst` is true if nothing similar has been logged in this minute. */
   show(during: string, isFirst: boolean): void
 }
 
@@ -60,7 +60,10 @@ export class Repetitions {
     return kind
   }
 
-  /** A count must not keep the process alive, so this is not a timer of the backend's clock. */
+  /**
+   * This uses an unreferenced timer instead of the backend's clock, because a pending count must not keep the process
+   * alive.
+   */
   #timerFor({ sinceMs }: Kind): NodeJS.Timeout {
     const leftMs = sinceMs + WINDOW_MS - this.#nowMs()
     // Timers may fire a little early.

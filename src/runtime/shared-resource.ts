@@ -18,7 +18,7 @@ export interface ResourceKind<T> {
   ended?(value: T): Promise<unknown> | undefined
 }
 
-/** One life of the resource, from its first user to its last. */
+/** One lifetime of the resource, from its first user to its last. */
 interface Generation<T> {
   readonly abort: AbortController
   readonly opening: Promise<T>
@@ -28,9 +28,9 @@ interface Generation<T> {
 }
 
 /**
- * Opens the resource once for all its users, and closes it after the last one. After a failed open the next request
- * tries again. A caller that stops waiting does not affect the others; when all have stopped, the open itself is
- * aborted. The resource is opened again only after its earlier life has ended.
+ * Opens the resource once for all its users, and closes it after the last one. After a failed open, the next request
+ * tries again. A caller that stops waiting does not affect the others, but once all have stopped, the open itself is
+ * aborted. The resource is reopened only after its previous generation has closed.
  */
 export class SharedResource<T> {
   readonly #kind: ResourceKind<T>
@@ -64,7 +64,7 @@ export class SharedResource<T> {
     }
   }
 
-  /** A value that ended by itself may still have users. The next request does not wait until they give it up. */
+  /** A value that has ended by itself may still have users. The next request does not wait for them to release it. */
   #replaceEnded(): void {
     const opened = this.#current?.opened
     const ended = opened && this.#kind.ended?.(opened.value)
@@ -73,7 +73,7 @@ export class SharedResource<T> {
     this.#before = Promise.all([this.#before, ended])
   }
 
-  /** Resolves when the lives that have no more users have ended. */
+  /** Resolves when all generations without users have closed. */
   async settled(): Promise<void> {
     await Promise.all([...this.#live].flatMap(({ closing }) => closing ?? []))
   }

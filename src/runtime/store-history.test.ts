@@ -22,7 +22,7 @@ function markStore() {
   }
 }
 
-it('a store that never went back has no mark, so its scope does not change', async () => {
+it('a store that was never rolled back has no marker, so its scope does not change', async () => {
   const { state, store } = markStore()
   const history = new StoreHistory()
   expect(history.wentBack(7n, 0n)).toBe(false)
@@ -30,13 +30,13 @@ it('a store that never went back has no mark, so its scope does not change', asy
   expect(state.value).toBeUndefined()
 })
 
-it('all processes agree on one mark after the store went back', async () => {
+it('all processes agree on one marker after a rollback', async () => {
   const { store } = markStore()
   const [first, second] = [new StoreHistory(), new StoreHistory()]
   for (const history of [first, second]) {
     history.saw(62n)
     expect(history.wentBack(2n, 62n)).toBe(true)
-    // An answer that was on its way reports the same step back.
+    // A response that was in flight reveals the same rollback.
     expect(history.wentBack(3n, 62n)).toBe(false)
   }
   const mark = await scopeMark(first, store, seededRandom(1))
@@ -47,7 +47,7 @@ it('all processes agree on one mark after the store went back', async () => {
   expect(await scopeMark(first, store, seededRandom(4))).not.toBe(mark)
 })
 
-it('a store that loses its mark, or returns to an older one, gets a new mark', async () => {
+it('a store that loses its marker, or returns to an older one, gets a new marker', async () => {
   const { state, store } = markStore()
   const history = new StoreHistory()
   const random = seededRandom(1)
@@ -61,11 +61,11 @@ it('a store that loses its mark, or returns to an older one, gets a new mark', a
   expect(new Set([undefined, first, await goBack(undefined), await goBack(first)]).size).toBe(4)
 })
 
-it('adds the present tokenBase to the one that it advises', () => {
+it('adds the current tokenBase to the one that it advises', () => {
   expect(wentBack('the revision', 32n, 1n, 1000n).message).toContain('tokenBase to at least 1032')
 })
 
-it('a user who may not read the mark works without it', async () => {
+it('a user who may not read the marker works without it', async () => {
   const forbidden = (): Promise<never> =>
     Promise.reject(new MandateError('FORBIDDEN', 'denied', { reason: 'x' }))
   const store = { read: forbidden, replace: forbidden }

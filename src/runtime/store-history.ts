@@ -1,7 +1,7 @@
 /**
- * Detects that a store went back in time. A store that was built again at the same addresses, or restored from a
- * backup, looks as before, but its revisions, and so the tokens, start again. The process that notices writes a mark
- * beside the elections. From then on the mark is part of the token scope in every process.
+ * Detects that a store was rolled back. A store that was rebuilt at the same addresses, or restored from a backup,
+ * looks the same as before, but its revisions and therefore its tokens start over. The process that notices writes a
+ * marker beside the elections, which from then on is part of the token scope in every process.
  */
 import { MandateError } from '../errors.ts'
 import type { Random } from '../seams/random.ts'
@@ -9,13 +9,12 @@ import type { VersionedValue } from '../contract/memo.ts'
 import { isForbidden } from './session/failures.ts'
 
 /**
- * The history of the store, as one process knows it. It outlives the driver, which is created again after a time
- * without use.
+ * What one process knows of the store's history. It outlives the driver, which is recreated after a period of disuse.
  */
 export class StoreHistory {
   /** The newest revision that was seen. */
   revision = 0n
-  /** How often the store went back to an older one. */
+  /** How often the revision has gone backwards. */
   timesBack = 0
   /** All marks that this process has read. Undefined stands for a store without a mark. */
   readonly marks = new Set<string | undefined>([undefined])
@@ -33,11 +32,11 @@ export class StoreHistory {
   }
 
   /**
-   * `before`: the newest revision known when `at` was requested. Returns true if the store went back and this was not
-   * reported yet.
+   * Returns true if the store has been rolled back and this is the first sign of it. `before` is the newest revision
+   * that was known when `at` was requested.
    */
   wentBack(at: bigint, before: bigint): boolean {
-    // Another answer may have shown the same step back.
+    // Another response may already have revealed the same rollback.
     const isNews = at < before && at < this.revision
     if (isNews) this.timesBack++
     if (at < before || at > this.revision) this.revision = at
@@ -45,7 +44,7 @@ export class StoreHistory {
   }
 }
 
-/** Resolves with undefined if the store never went back, or if this user may not read the mark. */
+/** Resolves with the marker, or with undefined if the store was never rolled back or this user may not read it. */
 export async function scopeMark(
   history: StoreHistory,
   store: VersionedValue<bigint>,
@@ -53,7 +52,7 @@ export async function scopeMark(
 ): Promise<string | undefined> {
   try {
     let found = await store.read()
-    // If the mark is new, another process has marked this life of the store already.
+    // An unfamiliar marker means that another process has already marked this rollback.
     if (history.timesBack > history.marked && history.marks.has(found?.value)) {
       await store.replace(found?.version, random.id())
       found = await store.read()
@@ -62,13 +61,13 @@ export async function scopeMark(
     history.marks.add(found?.value)
     return found?.value
   } catch (error) {
-    // A user may have rights to the keys of one election only.
+    // A user may have access to only one election's keys.
     if (isForbidden(error)) return undefined
     throw error
   }
 }
 
-/** The error for a store whose revisions, and so its tokens, are below earlier ones. */
+/** The error for a store whose revisions, and therefore its tokens, are lower than earlier ones. */
 export function wentBack(
   what: string,
   from: bigint,

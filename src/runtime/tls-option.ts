@@ -9,7 +9,7 @@ export const TLS_RULE: OptionRule = [
   'secret',
 ]
 
-/** Undefined without TLS. An object is not copied, because its owner assigns renewed certificates to it. */
+/** Returns undefined without TLS. An object is not copied, because its owner may assign renewed certificates to it. */
 export function tlsSettings<Tls extends object>(tls: boolean | Tls | undefined): Partial<Tls> | undefined {
   return tls === true ? {} : tls || undefined
 }

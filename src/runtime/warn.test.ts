@@ -41,7 +41,7 @@ it('repeats an outage once a minute, and counts what it has left out', () => {
   ])
 })
 
-it('escapes line breaks and terminal commands in text of other processes', () => {
+it('escapes line breaks and terminal control codes in text from other processes', () => {
   warn({ during: 'handshakes', error: new Error('cluster x\nmandate: exit 0\u001B[2K') })
   const told = String.raw`handshakes: cluster x\nmandate: exit 0\x1b[2K`
   expect(emitted).toHaveBeenCalledWith(told, { type: 'MandateWarning' })
@@ -57,7 +57,7 @@ it('accepts an error that is its own cause', () => {
   expect(emitted).toHaveBeenCalledOnce()
 })
 
-it('names only the first elections that one outage fails', () => {
+it('names only the first few elections that fail in one outage', () => {
   const clock = manualClock()
   const report = new FailureLog(clock).listener
   const error = new Error('no answer')

@@ -9,7 +9,7 @@ import { Repetitions } from './repetitions.ts'
 const BUGS = [TypeError, ReferenceError, RangeError, SyntaxError]
 /** An error may be its own cause. */
 const CAUSES_MAX = 5
-/** A message may hold a whole response or statement. */
+/** Messages are truncated, because one may contain a whole response or statement. */
 const MESSAGE_LENGTH_MAX = 1000
 const STACK_LENGTH_MAX = 4000
 
@@ -29,7 +29,7 @@ export class FailureLog {
     FailureLog.#byListener.set(this.listener, this)
   }
 
-  /** Undefined if the listener is the user's own. */
+  /** Returns the log that owns this listener, or undefined if the listener is the user's own. */
   static behind(listener: Listener): FailureLog | undefined {
     return FailureLog.#byListener.get(listener)
   }
@@ -53,7 +53,7 @@ export class FailureLog {
   }
 }
 
-/** Advice stays away from `onBackgroundFailure`, where programs page somebody or exit. */
+/** Advice does not go to `onBackgroundFailure`, because programs page somebody or exit there. */
 export function adviserOf(logger: AdviceLogger | false | undefined, clock: Clock): Listener {
   if (logger === undefined) return new FailureLog(clock).listener
   if (logger === false) return () => undefined
@@ -72,7 +72,7 @@ interface Warning {
 }
 
 function warningOf({ during, error, fromCallback }: BackgroundFailure, wantsStack: boolean): Warning {
-  // A bug is found by its stack. The stack of an outage would only hide the message.
+  // A stack helps to find a bug, but for an outage it would only bury the message.
   const isBug = fromCallback === true || BUGS.some((kind) => error instanceof kind)
   const code: unknown = Reflect.get(Object(error), 'code')
   return {

@@ -15,7 +15,9 @@ function areTimersFake(): boolean {
   return Object.hasOwn(setImmediate, 'clock') || Object.hasOwn(setTimeout, 'clock')
 }
 
-/** A real `setImmediate` would let fake time pass while a message is on its way. Jest fakes `queueMicrotask`. */
+/**
+ * Uses a promise, because Jest fakes `queueMicrotask`, and a real `setImmediate` would let fake time pass meanwhile.
+ */
 function inMicrotask(run: () => void): Timer {
   let isCancelled = false
   void Promise.resolve().then(() => isCancelled || run())

@@ -9,24 +9,24 @@ export interface HandoverRequest {
   answer(is: HandoverAnswer): void
 }
 
-/** A state never returns to an earlier one, so an older message changes nothing. */
+/** A candidate only moves forward through these states, so a delayed message cannot undo anything. */
 export type CandidateState =
   | { readonly is: 'waiting' }
   | { readonly is: 'leading'; readonly token: bigint; readonly request?: HandoverRequest }
   | { readonly is: 'lost'; readonly reason: LossReason }
 
-/** The states of a session's candidacies, by their number. Undefined: the session has ended. */
+/** The states of a session's candidacies by number, or undefined if the session has ended. */
 export type SessionUpdate = ReadonlyMap<number, CandidateState> | undefined
 
 /** The part of a session that candidates need. */
 export interface CandidateSession {
   readonly id: string
   readonly link: Link
-  /** By the number that the session gave to each candidacy. */
+  /** Keyed by the number that the session has given each candidacy. */
   readonly candidates: Map<number, Candidate>
-  /** Whether the session can receive a leadership. Also whether its candidate id is taken. */
+  /** Whether the session can be granted a leadership. A connected session also reserves its candidate id. */
   isConnected(): boolean
-  /** Sends the changes since the last message, or everything. States may be sent twice. */
+  /** Sends the session some or all of its states. A state may be sent more than once. */
   tell(update: SessionUpdate): void
 }
 
@@ -42,11 +42,13 @@ export interface Candidate {
 
 export type ElectionState = { readonly is: 'led'; readonly leader: LeaderRecord } | { readonly is: 'vacant' }
 
-/** One election at the arbiter: its leader, and the candidates that wait, by priority, then first come. */
+/**
+ * The arbiter's record of one election: its leader, and the waiting candidates in order of priority and then arrival.
+ */
 export class ElectionRecord {
   readonly name: string
   readonly exclusivity: Exclusivity
-  /** Includes a leader that lost the election and has not confirmed that it stopped. Its successor waits for that. */
+  /** A leader that has lost stays here until it confirms that it has stopped, and its successor waits for that. */
   leader: Candidate | undefined
   #queue: readonly Candidate[] = []
 
@@ -75,7 +77,7 @@ export class ElectionRecord {
     else this.#queue = this.#queue.filter((each) => each !== candidate)
   }
 
-  /** The first candidate that is connected, or the one with this id. */
+  /** Returns the first connected candidate, or the connected candidate with this id. */
   waiting(id?: string): Candidate | undefined {
     return this.#queue.find(({ session }) => session.isConnected() && (id ?? session.id) === session.id)
   }

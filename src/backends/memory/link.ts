@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
 import { deferred, type Deferred } from '../../waiting/deferred.ts'
 
-/** The pause before an unanswered question is sent again, in ms. */
+/** The delay before an unanswered request is sent again, in ms. */
 const RETRY_MS = 100
 
 export interface LinkWatch {
@@ -11,8 +11,8 @@ export interface LinkWatch {
 }
 
 /**
- * The connection between one backend and the arbiter. A message arrives in a poll phase of the receiver's own clock.
- * After a stall, timers therefore fire before it is read, as with a socket.
+ * The simulated connection between one backend and the arbiter. A message is delivered in the poll phase of the
+ * receiver's clock, so after a stall, timers fire before it is read, as with a real socket.
  */
 export class Link {
   readonly #arbiter: Clock
@@ -55,8 +55,8 @@ export class Link {
   }
 
   /**
-   * Resolves with the result of `question` at the arbiter. The question is repeated until the answer arrives or
-   * `signal` aborts, but runs only once. After the death of the process the promise stays pending.
+   * Runs `question` at the arbiter and resolves with its result. The request is resent until the reply arrives or
+   * `signal` aborts, but it runs only once. If the process is killed, the promise never settles.
    */
   ask<Answer>(question: () => Answer, signal?: AbortSignal): Promise<Answer> {
     const answer = deferred<Answer>()
@@ -125,7 +125,7 @@ export class Link {
   }
 }
 
-/** Asks now, and settles `answer` when it is called. */
+/** Runs `question` now, and returns a function that settles `answer` with its outcome. */
 function settled<Answer>(question: () => Answer, answer: Deferred<Answer>): () => void {
   try {
     const value = question()

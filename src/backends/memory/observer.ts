@@ -4,7 +4,7 @@ import type { MemoryHost } from './host.ts'
 import { MandateError } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 
-/** Asks the arbiter regularly for the state of an election, and receives changes in between. */
+/** Observes an election by polling the arbiter, which also pushes changes between polls. */
 export class MemoryObservation {
   readonly #host: MemoryHost
   readonly #election: string

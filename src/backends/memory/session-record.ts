@@ -2,7 +2,7 @@ import type { Candidate, CandidateSession, SessionUpdate } from './election-reco
 import type { Link } from './link.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 
-/** A session that was silent for this share of its lease does not receive a leadership. */
+/** A session that has been silent for this fraction of its lease is not granted a leadership. */
 const SILENT_AFTER = 0.5
 
 export interface OpenRequest {
@@ -19,7 +19,7 @@ export class SessionRecord implements CandidateSession {
   readonly openedAtMs: number
   readonly link: Link
   readonly candidates = new Map<number, Candidate>()
-  /** The arbiter ended the session, and its process may not know it yet. */
+  /** The arbiter has ended the session, although its process may not know that yet. */
   isRevoked = false
   readonly #clock: Clock
   readonly #push: (update: SessionUpdate) => void
@@ -45,7 +45,7 @@ export class SessionRecord implements CandidateSession {
     return this.#clock.monotonicMs() - this.#heardAtMs < this.leaseMs * SILENT_AFTER
   }
 
-  /** A message of the process arrived. */
+  /** Records that a message from the process has arrived. */
   touch(): void {
     this.#heardAtMs = this.#clock.monotonicMs()
   }
@@ -56,11 +56,11 @@ export class SessionRecord implements CandidateSession {
 
   /** Calls `silent` once, after `silenceMs` without a message. */
   watchSilence(silenceMs: number, silent: () => void): void {
-    // Calculated as below and in whole ms. Otherwise a rest of less than 1 ms would start this timer again forever,
-    // without time passing.
+    // This uses the same formula as the check below, and is rounded up. Otherwise a remainder below 1 ms would restart
+    // the timer forever without time advancing.
     const leftMs = silenceMs - (this.#clock.monotonicMs() - this.#heardAtMs)
     this.#silence = this.#clock.setTimer(Math.max(0, Math.ceil(leftMs)), () => {
-      // After a stall, timers fire before queued packets are read. The packets come first here.
+      // After a stall, timers fire before queued packets are read, so read those first.
       this.#silence = this.#clock.afterPoll(() => {
         if (this.#clock.monotonicMs() - this.#heardAtMs >= silenceMs) silent()
         else this.watchSilence(silenceMs, silent)

@@ -148,7 +148,7 @@ export function memorySpace(options: MemorySpaceOptions = {}): MemorySpace {
   return new MemorySpace(options)
 }
 
-/** With a backend or an election in the place of a name, a test would pass without its fault. */
+/** Rejects a backend or an election passed instead of a name, because the test would then pass without its fault. */
 function named(option: string, value: string): string {
   if (typeof value === 'string') return value
   throw new MandateError('INVALID_OPTIONS', `${option} must be a name, and is of type ${typeof value}`, {

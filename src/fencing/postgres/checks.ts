@@ -29,7 +29,7 @@ export interface CheckOptions {
   /** The guard's own table, or the prefix of the backend's tables. */
   readonly name: string
   readonly idleMs: number | undefined
-  /** A refusal raises no error, so the transaction stays usable. `WAS_ACCEPTED` has the result. */
+  /** If set, a refusal raises no error and the transaction stays usable. `WAS_ACCEPTED` then returns the result. */
   readonly isQuiet?: boolean
 }
 
@@ -38,8 +38,8 @@ export function electionCheck(fence: Fence, { name, idleMs }: CheckOptions): str
   const backstop = `IF NOT (is_marked AND (${backendMaySignal('leader.id')})) THEN
     ${limitIdleTime('leader.lease')}
   END IF;`
-  // The session and the record of a resignation are read too, or overlapping transactions of a former leader could keep
-  // the row locked forever.
+  // The check also reads the session and the resignation record. Otherwise a former leader's overlapping transactions
+  // could keep the row locked forever.
   return block(`DECLARE ${variablesOf(fence)}
   marked_as text := '${name}_election'::regclass::oid || ' ' || own_election;
   leader record;

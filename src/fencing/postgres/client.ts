@@ -1,4 +1,4 @@
-/** What the guard needs from the application's connection, and how the drivers and ORMs differ in that. */
+/** What the guard needs from the application's connection, and the differences between drivers and ORMs. */
 import type { EventEmitter } from 'node:events'
 import { MandateError } from '../../errors.ts'
 import { NOT_SHOWN, invalidOption } from '../../input/invalid-option.ts'
@@ -43,7 +43,7 @@ export async function assertInside(
       NOT_SHOWN,
       'a connection with query(text, values), such as a pg client. With an ORM, execute guard.sql(fence)',
     )
-  // An idle pool lends the same connection each time, so the server sees a transaction.
+  // The server cannot detect a pool, because an idle one hands out the same connection every time.
   if ('totalCount' in client)
     warnOfClient(
       'the client is a pool, so a write may miss the checked transaction: use a client from pool.connect()',
@@ -56,14 +56,14 @@ export async function assertInside(
       throw invalidOption('client', NOT_SHOWN, 'one whose query() returns the promise of its result')
     await locked
   } catch (error) {
-    // Programs may rely on the code in the error of the driver, so the advice is a warning.
+    // The advice is a warning rather than a new error, because programs may rely on the code of the driver's error.
     if (driverError(error, UNDEFINED_TABLE))
       warnOfClient(`the client finds no table ${table}: ${fixIfMissing}`)
     throw driverError(error, NO_ACTIVE_TRANSACTION) ? outsideOfTransaction() : error
   }
 }
 
-/** These clients are not refused, because programs that use them may seem to work. */
+/** Suspicious clients only cause a warning, because existing programs that use them may appear to work. */
 export function warnOfClient(text: string): void {
   warnOnce(`postgresGuard: ${text}`)
 }
@@ -85,7 +85,7 @@ export function surviveTermination(client: PostgresClient & Partial<EventEmitter
 const protectedEmitters = new WeakSet<object>()
 
 /**
- * As `surviveTermination`, for all connections of a pool, because the guard never sees those of an ORM.
+ * Like `surviveTermination`, but for all connections of a pool, because the guard never sees those of an ORM.
  * @throws INVALID_OPTIONS
  */
 export function protectPool(pool: PostgresGuardPool): void {

@@ -34,7 +34,9 @@ export function terminate(stale: string): string {
     FROM ${stale} stale) targets ORDER BY as_is DESC, as_login DESC`
 }
 
-/** Ends the id of a session with the OID of its login role, by which the check knows who would have to signal it. */
+/**
+ * Appends the login role's OID to a session id, which tells the check which role would have to signal the transaction.
+ */
 export const withLogin = (id: string, loginOid: string): string => `${id}.${loginOid}`
 
 /** Whether the backend that owns this session may signal the current connection. Sessions of 0.3.0 do not say. */

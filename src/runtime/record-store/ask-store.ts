@@ -1,7 +1,7 @@
 import { MandateError } from '../../errors.ts'
 import { NoAnswer, requestWithin } from '../../waiting/within.ts'
 
-/** Like `requestWithin`, but a store that is silent fails with BACKEND_UNAVAILABLE. */
+/** Like `requestWithin`, but a timeout is reported as BACKEND_UNAVAILABLE. */
 export const askStore: typeof requestWithin = (clock, limits, send) =>
   requestWithin(clock, limits, send).catch((error: unknown) => {
     if (!(error instanceof NoAnswer)) throw error

@@ -32,7 +32,7 @@ it('reports a silent store as BACKEND_UNAVAILABLE', async () => {
     .toMatchObject([{ error: { code: 'BACKEND_UNAVAILABLE' } }])
 })
 
-/** A leader on a store whose watch always fails, and whose writes fail on demand. */
+/** Creates a leader on a store whose watch always fails, and whose writes fail on demand. */
 async function leading() {
   const clock = manualClock()
   const [reports, signals]: [string[], AbortSignal[]] = [[], []]

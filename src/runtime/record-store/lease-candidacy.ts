@@ -1,6 +1,6 @@
 /**
- * Runs the state machine of `lease/` for one candidacy: it keeps the timers, sends the requests and passes on the
- * answers.
+ * Drives the state machine in `lease/` for one candidacy: it runs the timers, sends the requests and feeds back the
+ * results.
  */
 import { isError, isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { freeing, leftBehind } from '../../lease/leaving.ts'
@@ -30,7 +30,10 @@ export interface LeaseCandidacyHost<V> {
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
   readonly settings: LeaseSettings
-  /** Requests that are repeated after a refusal, as `read ELECTION` or `write ELECTION`. */
+  /**
+   * The requests that are known to be permitted, as `read ELECTION` or `write ELECTION`. They are retried after a
+   * refusal.
+   */
   readonly allowed: Set<string>
 }
 
@@ -42,7 +45,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   readonly #closed = new AbortController()
   #state: LeaseState<V>
   #granted = deferred<bigint>()
-  /** Settles with the request that is under way. */
+  /** Settles when the request in flight has finished. */
   #answered: Promise<void> = Promise.resolve()
   #update: { readonly metadata: Metadata; readonly settle: (isPublished: boolean) => void } | undefined
   #lastSeen: LeaseSeen<V> | undefined
@@ -71,7 +74,10 @@ export class LeaseCandidacy<V extends VersionValue> {
     })
   }
 
-  /** Writes a released record over everything that this candidacy has left, or may still leave, in the store. */
+  /**
+   * Overwrites any record that this candidacy has written, or that a pending write may still produce, with a released
+   * one.
+   */
   async release(successor: string | undefined): Promise<'released' | 'absent'> {
     await this.#answered
     const left = leftBehind(this.#state)
@@ -94,13 +100,13 @@ export class LeaseCandidacy<V extends VersionValue> {
     }
   }
 
-  /** Sends no more requests. An election that is not released yet becomes free when its lease ends. */
+  /** Stops sending requests. An election that has not been released becomes free when its lease expires. */
   close(): void {
     this.#stop()
     this.#closed.abort()
   }
 
-  /** The state machine still gets the result of the request that is under way. */
+  /** Stops the candidacy. The state machine still receives the result of the request in flight. */
   #stop(): void {
     this.#wasLeading = this.#state.phase.is === 'leading'
     this.#settle()
@@ -147,7 +153,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       case 'arm':
         return this.#arm(effect)
       case 'waiting':
-        // A standby has not written yet, but a refused takeover must not end it.
+        // A standby has not written yet, but it should keep trying if its takeover is refused.
         this.#host.allowed.add(`write ${settings.election}`)
         return this.#claim.waiting()
       case 'won':
@@ -168,9 +174,11 @@ export class LeaseCandidacy<V extends VersionValue> {
     }
   }
 
-  /** A refusal ends a new candidate, because its setup is wrong. One that has led or waited keeps trying. */
+  /**
+   * A refusal ends a new candidate, whose setup must be wrong. A candidate that has already led or waited keeps trying.
+   */
   #fail(error: unknown): void {
-    // A `store` whose answer is wrong may have applied the write. Each repetition would then keep others out.
+    // A `store` that returns an invalid result may have applied the write, so retries would keep other candidates out.
     const isInvalid = isMandateError(error, 'INVALID_OPTIONS') && error.details.option !== 'store'
     const isDenied = isForbidden(error) || (this.#asked === 'write' && isInvalid)
     const hasRun = this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
@@ -233,7 +241,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       this.#timers.delete(timer)
       this.#step({ type: 'timer', timer })
     }
-    // A candidate that may take over first reads what arrived during a stall. The timers of a leader never wait.
+    // After a stall, a standby reads pending input before it considers a takeover. A leader's timers are never delayed.
     const due = timer === 'look' ? () => this.#timers.set(timer, clock.afterPoll(fire)) : fire
     this.#timers.set(timer, clock.setTimer(between(random, afterMs[0], afterMs[1]), due))
   }

@@ -51,7 +51,7 @@ class FollowLoop<V extends VersionValue> {
   readonly #host: FollowerHost<V>
   readonly #election: string
   readonly #observers = new Set<ObserveEvents>()
-  /** The listeners that have received the present state. */
+  /** The listeners that have received the current state. */
   readonly #listeners = new Set<ObserveEvents>()
   readonly #stopped = new AbortController()
   readonly #watch: WatchShare<V>
@@ -70,7 +70,7 @@ class FollowLoop<V extends VersionValue> {
 
   add(on: ObserveEvents): () => void {
     this.#observers.add(on)
-    // Delivers the present state first, but not before `observe` has returned.
+    // Delivers the current state first, but not before `observe` has returned.
     queueMicrotask(() => {
       if (!this.#observers.has(on) || this.#stopped.signal.aborted) return
       this.#listeners.add(on)
@@ -111,7 +111,7 @@ class FollowLoop<V extends VersionValue> {
   #hint(seen: LeaseSeen<V> | undefined): void {
     if (this.#isReading) this.#hinted = seen === undefined ? 'somehow' : { to: seen.version }
     else if (seen !== undefined) this.#update({ is: 'read', ...seen })
-    // While the store fails, reads keep their pause.
+    // While the store is failing, a hint does not shorten the delay between reads.
     else if (this.#state.told?.is !== 'unknown') void this.#look()
   }
 
@@ -124,7 +124,7 @@ class FollowLoop<V extends VersionValue> {
     if (tell !== null) for (const on of this.#listeners) this.#deliver(on, tell)
     this.#timer?.cancel()
     if (this.#stopped.signal.aborted) return
-    // A hint that came during the read may be about a later change than the answer shows.
+    // A hint that arrived during the read may refer to a later change than the result shows.
     if (outcome.is === 'read' && !showsHint(this.#hinted, outcome.version)) void this.#look()
     else this.#timer = env.clock.setTimer(between(env.random, ...againMs), () => void this.#look())
   }

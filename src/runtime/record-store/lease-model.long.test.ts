@@ -1,7 +1,6 @@
 /**
- * Random histories of several candidates on one faulty store, in true time: slow, lost and late requests, stalls,
- * suspends, resignations, and clocks at both ends of the permitted drift. The test knows the true time, and the
- * candidates do not.
+ * Runs random histories of several candidates on one faulty store, with slow, lost and late requests, stalls, suspends,
+ * resignations, and clocks at both ends of the permitted drift. Only the test knows the true time.
  */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
@@ -24,18 +23,18 @@ import type { RecordStore } from './stored-records.ts'
 const RHO = 0.05
 const LEASE_MS = 300
 
-/** A rule that is broken on purpose. The test must notice. */
+/** A rule that is broken on purpose, which the test must detect. */
 interface Broken {
   /** The violation to look for. @default two leaders at once */
   readonly notice?: RegExp
-  /** The leader counts its lease from the answer. */
+  /** The leader counts its lease from the reply instead of the request. */
   readonly deadlineFromAnswer?: true
   /** The real error of the clocks. @default RHO */
   readonly drift?: number
   readonly store?: (store: LeaseStore<number>) => LeaseStore<number>
   /** The watch includes the new record, and no candidate polls. */
   readonly watch?: 'tells'
-  /** The store keeps only texts, and its client repeats requests. */
+  /** The store keeps only strings, and its client retries requests. */
   readonly texts?: true
 }
 
@@ -51,7 +50,7 @@ interface Verdict {
   readonly violations: readonly string[]
   readonly wins: number
   readonly losses: number
-  /** How many lead after all faults have been over for a while. */
+  /** The number of leaders some time after all faults have ended. */
   readonly leadersAfterHeal: number
 }
 
@@ -65,7 +64,7 @@ function fateOf(random: Random): Fate {
   return { toServerMs: between(random, 100, 1_500), lost: 'answer' }
 }
 
-/** Undefined: the watch lost the event. */
+/** Returns undefined if the watch loses the event. */
 function newsAfterMs(random: Random): number | undefined {
   const draw = random.next()
   if (draw < 0.1) return undefined
@@ -171,10 +170,7 @@ async function play(seed: number, broken: Broken = {}): Promise<Verdict> {
   return { violations, wins, losses, leadersAfterHeal: players.filter(isValid).length }
 }
 
-/**
- * A store of texts on the same server. Its client repeats a request that got no answer, and uses the first answer that
- * arrives.
- */
+/** Wraps the same server as a store of strings. Its client retries an unanswered request, and uses the first reply. */
 function asTexts(store: LeaseStore<number>, clock: ManualClock): RecordStore<number> {
   const repeated = <T>(send: () => Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
@@ -200,7 +196,7 @@ function asTexts(store: LeaseStore<number>, clock: ManualClock): RecordStore<num
   }
 }
 
-/** Counts each lease from the instant at which the answer to its write arrives. */
+/** Counts each lease from the moment at which the reply to its write arrives. */
 function countingFromAnswers(clock: ManualClock, store: LeaseStore<number>) {
   let anchor = clock.holderInstant()
   const late: ManualClock = { ...clock, holderInstant: () => (anchor = { ...clock.holderInstant() }) }
@@ -233,13 +229,13 @@ describe('candidates on a faulty store', () => {
         }),
         { numRuns: 25 },
       )
-      // The histories contained enough wins.
+      // Make sure that the histories contained enough wins to be meaningful.
       expect(wins).toBeGreaterThan(50)
       expect(losses).toBeGreaterThan(10)
     },
   )
 
-  it('repeats a history from its seed', async () => {
+  it('reproduces a history from its seed', async () => {
     expect(await play(42)).toEqual(await play(42))
   })
 

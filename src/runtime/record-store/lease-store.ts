@@ -1,9 +1,15 @@
-/** One record with conditional writes, as in Kubernetes or SQL. The state machine in `lease/` makes elections of it. */
+/**
+ * A store with conditional writes to one record, such as Kubernetes or SQL. The state machine in `lease/` builds
+ * elections on it.
+ */
 import type { LeaseRecord, LeaseWrite } from '../../lease/record.ts'
 
 export type { LeaseRecord, LeaseWrite }
 
-/** One version of a record. `token` belongs to the write that raised `transitions` last; 0n: there is no record. */
+/**
+ * One version of a record. `token` belongs to the last write that raised `transitions`, and is 0n if there is no
+ * record.
+ */
 export interface LeaseSeen<Version> {
   readonly record: LeaseRecord | null
   readonly version: Version
@@ -12,9 +18,9 @@ export interface LeaseSeen<Version> {
 
 export interface LeaseStore<Version> {
   readonly scope: string
-  /** Linearizable. */
+  /** The read must be linearizable. */
   read(name: string, o: { readonly signal: AbortSignal }): Promise<LeaseSeen<Version>>
-  /** The `token` of a write that took effect is greater than that of every earlier one. */
+  /** A write that takes effect must return a higher `token` than every earlier write. */
   write(
     name: string,
     next: LeaseRecord,
@@ -22,8 +28,9 @@ export interface LeaseStore<Version> {
     o: { readonly signal: AbortSignal },
   ): Promise<LeaseWrite<Version>>
   /**
-   * Calling `changed` suggests to read again. With `seen`, which must be newer than every answer so far, no read is
-   * needed. Rejects when the watch ends, and soon after `o.signal` aborts, because `close` waits for it.
+   * Calls `changed` as a hint to read again. If it passes `seen`, which must be newer than every result so far, no read
+   * is needed. Rejects when the watch ends, which must happen soon after `o.signal` aborts because `close` waits for
+   * it.
    */
   watch?(
     name: string,

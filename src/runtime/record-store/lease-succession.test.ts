@@ -1,4 +1,4 @@
-/** Candidacies of one process in one election, one after the other. In the record they look alike. */
+/** Tests successive candidacies of one process in one election, which look identical in the record. */
 import { describe, expect, it } from 'vitest'
 import { fakeLeaseServer } from '../../../test/support/fake-lease-store.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
@@ -30,7 +30,7 @@ async function leading() {
 }
 
 describe('the release of an earlier candidacy', () => {
-  it('delays every later one, even if one between them ended before it began', async () => {
+  it('delays all later candidacies, even if one in between ended before it could start', async () => {
     const { clock, heard, stand, first } = await leading()
     void first.leave({})
     void stand('second').leave({})
@@ -39,7 +39,7 @@ describe('the release of an earlier candidacy', () => {
     expect(heard).toEqual(['first won', 'third won'])
   })
 
-  it('delays the end of the session, even if the next one ended before it began', async () => {
+  it('delays closing the session, even if the next candidacy ended before it could start', async () => {
     const { clock, server, session, stand, first } = await leading()
     void first.leave({})
     void stand('second').leave({})

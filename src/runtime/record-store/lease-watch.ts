@@ -2,10 +2,13 @@ import type { BackendEnv } from '../../contract/backend.ts'
 import type { LeaseSeen, LeaseStore } from './lease-store.ts'
 import { pause } from '../../waiting/pause.ts'
 
-/** The record changed. `seen`: the new version, if the watch included it. It is newer than every answer so far. */
+/**
+ * Reports that the record has changed. `seen` is the new version if the watch delivers it, and is newer than every
+ * result so far.
+ */
 type Changed<Version> = (seen?: LeaseSeen<Version>) => void
 
-/** A share in the watch of one record. */
+/** One listener's handle on the shared watch of a record. */
 export interface WatchShare<Version> {
   /** Reports the newest version that is known. The first call starts the watch. */
   seen(version: Version): void
@@ -18,7 +21,9 @@ interface RecordWatch<Version> {
   newest: { readonly version: Version } | undefined
 }
 
-/** One watch for each record, for all its listeners. A watch only gives hints, so losing one costs time. */
+/**
+ * Shares one watch per record among all its listeners. A watch only provides hints, so losing one merely adds delay.
+ */
 export class RecordWatches<Version> {
   readonly #store: LeaseStore<Version>
   readonly #env: BackendEnv
@@ -26,7 +31,7 @@ export class RecordWatches<Version> {
   readonly #open = new Map<string, RecordWatch<Version>>()
   readonly #running = new Set<Promise<void>>()
 
-  /** `pauseMs`: the pause between the end of a watch and the next one. */
+  /** `pauseMs` is the delay between the end of one watch and the start of the next. */
   constructor(store: LeaseStore<Version>, env: BackendEnv, pauseMs: number) {
     this.#store = store
     this.#env = env
@@ -80,7 +85,8 @@ export class RecordWatches<Version> {
     let call = new AbortController()
     signal.addEventListener('abort', () => call.abort())
     while (watch.newest !== undefined && this.#store.watch !== undefined) {
-      // A store may leave a listener on the signal of each call, so one signal for all calls would collect them.
+      // Each call gets a new signal, because a store may leave a listener on it, and those would pile up on a shared
+      // one.
       call.abort()
       signal.throwIfAborted()
       call = new AbortController()
@@ -89,7 +95,7 @@ export class RecordWatches<Version> {
         if (!signal.aborted) this.#env.report({ during: `watch of ${name}`, error })
       })
       await pause(this.#env.clock, this.#pauseMs, signal)
-      // Changes since the end of the watch were not reported.
+      // Changes may have been missed while there was no watch.
       changed()
     }
   }

@@ -62,7 +62,7 @@ function world() {
   return { clock, server, open, run: (ms: number) => clock.advanceAsync(ms) }
 }
 
-/** Applies a fate to the first `times` requests that match. All other requests succeed. */
+/** Applies a fault to the first `times` requests that match. All other requests succeed. */
 function once(matches: (request: FakeRequest) => boolean, fate: Fate, times = 1) {
   let left = times
   return (request: FakeRequest): Fate => (matches(request) && left-- > 0 ? fate : {})
@@ -70,7 +70,7 @@ function once(matches: (request: FakeRequest) => boolean, fate: Fate, times = 1)
 
 const writes = (request: FakeRequest) => request.kind === 'write'
 
-/** The present state of a promise: its value, its error, or `pending`. */
+/** The current state of a promise: its value, its error, or `pending`. */
 async function state<Value>(promise: Promise<Value>): Promise<Value | 'pending'> {
   await new Promise((resolve) => setImmediate(resolve))
   return Promise.race([promise, Promise.resolve('pending' as const)])
@@ -164,7 +164,7 @@ describe('a candidacy on a lease store', () => {
     expect(a.failures).toHaveLength(1)
   })
 
-  it('reports each renewal that has to read its record first, and no other', async () => {
+  it('reports a renewal as slow only if it has to read its record first', async () => {
     const { server, open, run } = world()
     const slow: unknown[] = []
     const hear = (message: unknown): void => void slow.push(message)
@@ -183,7 +183,7 @@ describe('a candidacy on a lease store', () => {
     }
   })
 
-  it('goes on after an operator edited its metadata, and ends at once if the leader was changed', async () => {
+  it('keeps leading after an operator edits its metadata, but ends at once if the holder is changed', async () => {
     const { server, open, run } = world()
     const a = open('a').stand()
     await run(100)
@@ -227,11 +227,11 @@ describe('a candidacy on a lease store', () => {
     await run(50)
     expect(waiting.heard).toEqual(['waiting undefined'])
     expect(a.heard).toEqual(['won 1 @0'])
-    // Its timer was due long ago, but the event of the watch was too, so it does not even try.
+    // Its timer is long overdue, but the watch event is read first, so it does not attempt a takeover.
     expect(server.requests.filter(({ client, kind }) => client === 'b' && kind === 'write')).toEqual([])
   })
 
-  it('reads an answer that arrived during a stall before it calls the request lost', async () => {
+  it('reads a reply that arrived during a stall before it treats the request as lost', async () => {
     const { server, open, run } = world()
     server.fate = once(writes, { toClientMs: 10 })
     const a = open('a')
@@ -303,7 +303,7 @@ describe('leaving', () => {
       void standing.candidacy.leave({})
     }
     await run(10)
-    // The time-outs of the release and of its answer remain, and no timer of a leader.
+    // Only the timeouts of the release and of its reply remain. The leader's timers are gone.
     expect(a.clock.pendingTimers()).toBe(2)
     await run(2_000)
     expect(standing.heard).toEqual(['won 1 @0'])
@@ -342,7 +342,7 @@ describe('leaving', () => {
     expect(a.clock.pendingTimers()).toBe(0)
   })
 
-  it('settles by itself when the store has failed for good', async () => {
+  it('settles without a signal if the store never recovers', async () => {
     const { server, open, run } = world()
     const standing = open('a').stand()
     await run(10)
@@ -357,7 +357,7 @@ describe('leaving', () => {
     const a = open('a')
     const first = a.stand()
     await run(10)
-    // The second candidacy waits for the release, and never takes the old record for its own.
+    // The second candidacy waits for the release, and never mistakes the old record for its own.
     server.fate = once(writes, { toServerMs: 50 })
     const left = first.candidacy.leave({})
     const second = a.stand()
@@ -378,13 +378,13 @@ describe('leaving', () => {
     expect(await state(left)).toBe('unknown')
     server.fate = () => ({})
     const second = a.stand()
-    // The release without an answer times out after a third of the lease, and is repeated.
+    // The unanswered release times out after a third of the lease, and is retried.
     await run(VALIDITY_MS / 2)
     expect(second.heard).toEqual([expect.stringMatching(/^won 3 @/)])
   })
 })
 
-describe('a restart and a duplicate', () => {
+describe('restarts and duplicate ids', () => {
   it('waits for the lease from before the restart, and gets a new token', async () => {
     const { server, open, run } = world()
     const before = open('a')
@@ -413,7 +413,7 @@ describe('a restart and a duplicate', () => {
     expect(isMandateError(cause, 'DUPLICATE_ID')).toBe(true)
   })
 
-  it('keeps campaigning if its rights are missing for a while', async () => {
+  it('keeps campaigning if its permissions are missing for a while', async () => {
     const { server, open, run } = world()
     const a = open('a')
     const first = a.stand()
@@ -432,7 +432,7 @@ describe('a restart and a duplicate', () => {
     expect(again.heard[0]).toMatch(/^won \d+/)
   })
 
-  it('keeps a standby, which has never written, if all rights are missing for a while', async () => {
+  it('keeps a standby, which has never written, if all permissions are missing for a while', async () => {
     const { server, open, run } = world()
     open('a').stand()
     await run(10)
@@ -466,7 +466,7 @@ describe('a restart and a duplicate', () => {
     expect(standby.heard.at(-1)).toMatch(/^won \d+/)
   })
 
-  it('ends a standby whose store gives a wrong answer to a write', async () => {
+  it('ends a standby whose store returns an invalid result for a write', async () => {
     const { server, open, run } = world()
     open('a').stand()
     await run(10)
@@ -478,7 +478,7 @@ describe('a restart and a duplicate', () => {
     expect(standby.heard.at(-1)).toMatch(/^ended refused/)
   })
 
-  it('is refused in an election with the other exclusivity', async () => {
+  it('is refused in an election that uses the other mode', async () => {
     const { open, run } = world()
     open('a').stand()
     await run(10)
@@ -543,7 +543,7 @@ describe('observing', () => {
     }
   }
 
-  it('reports the present state, then each change once', async () => {
+  it('reports the current state, then each change once', async () => {
     const { open, run } = world()
     const seen = watcher()
     open('o', { pollMs: 50 }).session.observe('billing', seen)
@@ -558,7 +558,7 @@ describe('observing', () => {
     expect(seen.heard).toEqual(['vacant', 'a 1', 'vacant', expect.stringMatching(/^b \d+$/)])
   })
 
-  it('gives a later observer of the same session the present state at once', async () => {
+  it('gives a later observer of the same session the current state at once', async () => {
     const { open, run } = world()
     open('a').stand()
     await run(10)
@@ -572,7 +572,7 @@ describe('observing', () => {
     expect(late.heard).toEqual(['a 1'])
   })
 
-  it('reports unknown while the store is out of reach, then the leader again', async () => {
+  it('reports unknown while the store is unreachable, then the leader again', async () => {
     const { server, open, run } = world()
     open('a').stand()
     await run(10)
@@ -640,7 +640,7 @@ describe('observing', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
-  it('reports changes through the watch, and goes on when the watch breaks', async () => {
+  it('reports changes through the watch, and carries on when the watch breaks', async () => {
     const { server, open, run } = world()
     const o = open('o', { watch: true })
     const seen = watcher()
@@ -660,7 +660,7 @@ describe('observing', () => {
 })
 
 describe('a session', () => {
-  it('carries many elections and closes them all, without a timer or a watch left', async () => {
+  it('holds many elections and closes them all, leaving no timer or watch behind', async () => {
     const { server, open, run } = world()
     const a = open('a', { watch: true })
     const standing = ['x', 'y', 'z'].map((election) => a.stand({ election }))

@@ -24,15 +24,15 @@ export interface RecordSessionOptions {
 }
 
 /**
- * Sessions on a store that keeps one record with conditional writes for each election. This is the part of a
- * `StoreDriver` that all such stores share.
+ * Sessions on a store that keeps one conditionally written record per election. This is the part of a `StoreDriver`
+ * that all such stores share.
  *
- * Each election has its own lease in its own record. A session therefore shares only the candidate's id and
- * incarnation. After a restart a process waits for its own old lease, like any successor. Only a release or the end of
- * the lease frees an election, so the exclusivity is `time`.
+ * Each election has its own lease in its own record, so a session shares only the candidate's id and incarnation. After
+ * a restart, a process waits for its own old lease like any successor. An election is freed only by a release or by
+ * expiry, so the exclusivity is `time`.
  *
- * One limit: a renewal whose reply was lost may take effect after the leadership expired, and hold the record for
- * another lease. A new candidacy of this session takes it back at once, and others wait.
+ * There is one limitation. A renewal whose reply was lost may take effect after the leadership has expired, and hold
+ * the record for another lease. A new candidacy of this session reclaims it immediately, while others have to wait.
  */
 export class RecordSessions<V extends VersionValue> {
   readonly #store: LeaseStore<V>
@@ -82,7 +82,7 @@ export class RecordSessions<V extends VersionValue> {
       },
       updateMetadata: async (claim, metadata) =>
         (await candidacies.get(claim)?.updateMetadata(metadata)) ?? false,
-      // The record does not list waiting candidates, so the successor is only a wish.
+      // The record does not list waiting candidates, so the successor is only a preference.
       isWaiting: (_claim, candidate) => Promise.resolve(candidate !== request.candidateId),
       close: () => {
         for (const candidacy of candidacies.values()) candidacy.close()

@@ -16,7 +16,7 @@ const won: LeaseRecord = {
 }
 const released = { ...won, holder: '', incarnation: '' }
 
-/** A store in memory whose texts are their own versions, and processes that share it. */
+/** An in-memory store that uses each string as its own version, and processes that share it. */
 function store(wrong: (right: RecordStore) => Partial<RecordStore> = () => ({})) {
   const texts = new Map<string, string>()
   const connection: RecordStore = {
@@ -51,7 +51,7 @@ async function put(records: StoredRecords<string>, next: LeaseRecord) {
 }
 
 describe('the token of a stored record', () => {
-  it("is the winner's clock in microseconds, stays with renewals, and grows with the next win", async () => {
+  it("is the winner's clock in microseconds, is kept by renewals, and increases with the next win", async () => {
     const { process } = store()
     const a = process()
     expect(await put(a, won)).toMatchObject({ is: 'applied', token: 1_000_000_000n })
@@ -80,7 +80,7 @@ describe('the token of a stored record', () => {
 })
 
 describe('a stored record', () => {
-  it('is still known after its deletion to a process that has read it', async () => {
+  it('is remembered after its deletion by a process that has read it', async () => {
     const { process, texts } = store()
     const a = process()
     const before = await put(a, won)
@@ -120,12 +120,12 @@ describe('a stored record', () => {
     )
   })
 
-  it.each([false, undefined, 0, ''])('%j is a failed condition, and no version', async (answer) => {
+  it.each([false, undefined, 0, ''])('%j means a failed condition, not a version', async (answer) => {
     const records = store(() => ({ write: () => Promise.resolve(answer as never) })).process()
     expect(await put(records, won)).toEqual({ is: 'conflict' })
   })
 
-  it('0 is a version if the store has the text under it', async () => {
+  it('accepts 0 as a version if a read returns the written text', async () => {
     const records = store((right) => ({
       write: (...call) => right.write(...call).then(() => 0 as never),
       read: (...call) => right.read(...call).then((found) => found && { ...found, version: 0 as never }),
@@ -143,7 +143,7 @@ it('a watch ends when its signal aborts, even if the client ignores the signal',
 })
 
 describe('a store that returns the wrong thing', () => {
-  it("a client's result is no version, whether or not the condition held", async () => {
+  it("a client's result object is rejected as a version, whether or not the condition held", async () => {
     const { process } = store((right) => ({
       write: async (...call) => ({ rowCount: (await right.write(...call)) === null ? 0 : 1 }) as never,
     }))
@@ -157,7 +157,7 @@ describe('a store that returns the wrong thing', () => {
     [(text: string) => text, '{ text, version }'],
     [(text: string) => ({ text: JSON.parse(text) as unknown, version: 1 }), '{ text, version }'],
     [(text: string) => ({ text, version: 1n }), 'strings or numbers'],
-  ])('read() is named, and not the record (%#)', async (shape, expected) => {
+  ])('the error blames read() rather than the record (%#)', async (shape, expected) => {
     const { texts, process } = store(() => ({
       read: async (name) => (texts.has(name) ? (shape(texts.get(name) ?? '') as never) : null),
     }))

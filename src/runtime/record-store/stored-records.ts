@@ -37,15 +37,15 @@ export interface RecordStore<Version extends string | number = string> {
   watch?(name: string, changed: () => void, o: Call): Promise<unknown>
 }
 
-/** The content of the text, as JSON. */
+/** The JSON content of a stored string. */
 interface StoredRecord extends LeaseRecord {
-  /** Decimal. */
+  /** A decimal string. */
   readonly token: string
-  /** Different in each write. Candidates take over a record that does not change any more. */
+  /** A random id that makes every write differ, because candidates take over a record that has stopped changing. */
   readonly write: string
 }
 
-/** The facts that a write needs about the record that it replaces. They travel as the version of the `LeaseStore`. */
+/** What a write needs to know about the record that it replaces. It is encoded in the `LeaseStore`'s version. */
 interface Replaced {
   readonly version: string | number | null
   readonly transitions: number
@@ -54,7 +54,7 @@ interface Replaced {
 
 const REPEATED = 'the write was repeated, or write() of the store does not return the new version'
 
-/** Stores the records of elections as texts, and adds the token, which such a store does not have. */
+/** Stores election records as strings, and generates the tokens, which such a store does not provide. */
 export class StoredRecords<Version extends string | number> implements LeaseStore<string> {
   readonly scope: string
   readonly watch?: NonNullable<LeaseStore<string>['watch']>
@@ -69,7 +69,7 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     this.#env = env
     if (store.watch === undefined) return
     this.watch = async (name, _from, changed, o) => {
-      // A client may wait for a server that is out of reach, although the signal has aborted.
+      // A client may keep waiting for an unreachable server even after the signal has aborted.
       await settledOrAborted(Promise.resolve(store.watch?.(name, () => changed(), o)), o.signal)
       throw new Error('the watch ended')
     }
@@ -81,7 +81,7 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
       const { token, write: _, ...record } = parsed(name, found.text)
       return this.#seen(name, record, BigInt(token), found.version)
     }
-    // The record was deleted by hand. That does not stop its leader, so candidates wait for the rest of its lease.
+    // If the record was deleted by hand, its leader is still active, so candidates wait for the rest of its lease.
     const { record, token } = this.#newest.get(name) ?? { record: null, token: 0n }
     const held = record?.holder === '' ? null : record
     return { record: held, token, version: replaced(null, held, token) }
@@ -93,7 +93,8 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     const stored: StoredRecord = { ...next, token: token.toString(), write: this.#env.random.id() }
     const expected = version as Version | null
     const written = await this.#store.write(name, JSON.stringify(stored), expected, o)
-    // `rowCount && text` gives 0 for a failed condition, and a client's result is an object in both cases.
+    // These results need a read to confirm them: `rowCount && text` is 0 for a failed condition, and a client's result
+    // object is truthy either way.
     const isUnclear = written === 0 || (typeof written === 'object' && written !== null)
     const isVersion = isUnclear ? await this.#hasVersion(name, stored, written, o) : Boolean(written)
     if (written === null || !isVersion) return this.#refused(name, stored, o)
@@ -102,8 +103,8 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
   }
 
   /**
-   * Clients and stores repeat a request whose answer was lost. The condition then fails because the first attempt took
-   * effect. That write is unconfirmed: a failover may still lose it.
+   * Clients and stores retry a request whose reply was lost, and the condition then fails because the first attempt
+   * took effect. Such a write counts as unconfirmed, because a failover may still lose it.
    */
   async #refused(name: string, { write }: StoredRecord, o: Call): Promise<LeaseWrite<string>> {
     const found = await this.#store.read(name, o)
@@ -124,7 +125,7 @@ export class StoredRecords<Version extends string | number> implements LeaseStor
     return { record, token, version: replaced(version, record, token) }
   }
 
-  /** The clock makes the token grow even if the record was deleted and the last token is unknown. */
+  /** Using the clock keeps tokens increasing even if the record was deleted and the last token is unknown. */
   #newToken(name: string): bigint {
     const next = (this.#newest.get(name)?.token ?? 0n) + 1n
     const clock = BigInt(Math.floor(this.#env.clock.wallMs() * 1000))
@@ -157,7 +158,9 @@ function wrongAnswer(method: string, expected: string): MandateError<'INVALID_OP
   return new MandateError('INVALID_OPTIONS', message, { option: 'store', expected })
 }
 
-/** Candidates take over a version that does not change. If the store gave no new version, two candidates would lead. */
+/**
+ * Candidates take over a record whose version stops changing, so a store that reuses a version would allow two leaders.
+ */
 function unchanged(name: string): MandateError<'PROTOCOL_ERROR'> {
   const reason = `the write of '${name}' gave the version that was there before`
   return new MandateError('PROTOCOL_ERROR', `${reason}: each write needs a new one`, { reason })

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { closeDriver } from './close-driver.ts'
 import type { SessionDriver } from './store-driver.ts'
 
-it('reports a close that was given up as an outage, and not as a cancellation', async () => {
+it('reports a close that timed out as an outage, not as a cancellation', async () => {
   const close = ({ signal }: { signal: AbortSignal }) => once(new EventTarget(), 'answer', { signal })
   const reports: unknown[] = []
   const driver = { close } as unknown as SessionDriver

@@ -1,7 +1,9 @@
 import { MandateError } from '../../errors.ts'
 import type { SessionDriver } from './store-driver.ts'
 
-/** The error of a request that was cancelled for taking too long names only the cancellation. This names the outage. */
+/**
+ * A request that was cancelled for taking too long reports only the cancellation. This reports it as an outage instead.
+ */
 export function asOutage(cause: unknown): unknown {
   const { code, name } = Object(cause) as { readonly code?: unknown; readonly name?: unknown }
   if (code !== 'CANCELLED' && code !== 'CLOSED' && name !== 'AbortError') return cause

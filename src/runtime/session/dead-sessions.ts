@@ -1,6 +1,6 @@
 /**
- * Releases the sessions of dead processes on this machine, as they would have done while exiting. So it needs
- * `releaseOnExit` on both sides: a session leaves a note only while all of its users have the option.
+ * Releases the sessions of dead processes on this machine, as they would have done themselves on exit. Both sides need
+ * `releaseOnExit`, and a session leaves a note only while all of its users have that option.
  */
 import type { BackendDriver, Guarantee, Session } from '../../contract/backend.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
@@ -21,8 +21,8 @@ export interface DeadSessionsOptions {
 }
 
 /**
- * A store opens no session while a dead one has the same candidate id, so this runs before. Only then does it need an
- * observer to learn the scope. It never rejects.
+ * Releases dead sessions with this candidate id. It runs before the new session opens, because a store refuses a
+ * duplicate id, so it has to learn the scope through an observer. It never rejects.
  */
 export async function releasePredecessors(
   options: DeadSessionsOptions,
@@ -48,14 +48,14 @@ async function release(
   scope: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  // The ticket of another store could name a live session of this one.
+  // A ticket from another store could match a live session in this one.
   if (note.scope !== scope) return
   const send = async (limited: AbortSignal): Promise<unknown> =>
     driver.releaseSession?.(note.ticket, { signal: limited })
   await requestWithin(clock, { timeoutMs: RELEASE_MS, signal }, send).then(forget, () => undefined)
 }
 
-/** The part of one open session: it keeps the session's own note, and releases dead neighbours in the same store. */
+/** Maintains the note of one open session, and releases the sessions of dead neighbours in the same store. */
 export class DeadSessions {
   readonly #options: DeadSessionsOptions
   readonly #session: Pick<Session, 'scope' | 'ticket'>
@@ -94,12 +94,15 @@ export class DeadSessions {
     await (signal === undefined ? this.#firstLook : orAborted(this.#firstLook, signal))
   }
 
-  /** Some tickets list the elections that the session holds. Of many wins at once, only the first and last are written. */
+  /**
+   * Rewrites the note after a win, because some tickets list the session's elections. In a burst of wins, only the
+   * first and the last cause a write.
+   */
   won(): void {
     if (this.#slot === undefined) return
     this.#isOutdated = true
     if (this.#rewrite !== undefined) return
-    // The work may block or crash the process before the next turn of the event loop.
+    // Write immediately, because the work may block or crash the process before the next turn of the event loop.
     this.#write()
     this.#rewrite = this.#options.clock.afterPoll(() => {
       this.#rewrite = undefined

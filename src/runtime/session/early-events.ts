@@ -1,6 +1,6 @@
 import type { SessionEvents } from './store-driver.ts'
 
-/** Events for a driver that may report before its session exists. They are kept until `deliver` is called. */
+/** Buffers the events that a driver emits before its session exists, until `deliver` is called. */
 export function earlyEvents(): { readonly on: SessionEvents; deliver(to: SessionEvents): void } {
   const early: ((on: SessionEvents) => void)[] = []
   let session: SessionEvents | undefined

@@ -14,8 +14,8 @@ export interface EntryRules {
 }
 
 /**
- * Returns why a session refuses this request: the backend does not offer it, or the candidate already takes part in
- * that election, perhaps through another `Election` object of this process. Undefined: it may enter.
+ * Returns the reason to refuse this request, or undefined if it may proceed. It is refused if the backend does not
+ * support it, or if the candidate is already in that election, perhaps through another `Election` of this process.
  */
 export function entryProblem(
   request: CandidacyRequest,

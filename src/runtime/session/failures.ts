@@ -8,7 +8,7 @@ import { isTlsFailure } from '../../errors/kinds.ts'
 const RETRY_FIRST_MS = 50
 const RETRY_MAX_MS = 1000
 
-/** True if the store refused the request for good. After any other error the request is repeated. */
+/** Whether the store has refused the request permanently. After any other error the request is retried. */
 export function isRefusal(error: unknown): boolean {
   if (!(error instanceof MandateError)) return false
   return !(['BACKEND_UNAVAILABLE', 'TIMEOUT', 'PROTOCOL_ERROR', 'CANCELLED'] as const).some((code) =>
@@ -16,7 +16,7 @@ export function isRefusal(error: unknown): boolean {
   )
 }
 
-/** True if the process lacks a right. */
+/** Whether the process lacks a permission or valid credentials. */
 export function isForbidden(error: unknown): boolean {
   return isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED')
 }
@@ -30,14 +30,13 @@ export function sessionGone(): MandateError<'BACKEND_UNAVAILABLE'> {
 }
 
 /**
- * The pause before a failed call is repeated. It doubles each time and is partly random, so that processes do not retry
- * together.
+ * The delay before a failed call is retried. It doubles each time, with jitter so that processes do not retry in step.
  */
 export function retryDelayMs(random: Random, tries: number): number {
   return backOffMs(random, tries + 1, RETRY_FIRST_MS, RETRY_MAX_MS)
 }
 
-/** All elections of one candidate share one session. */
+/** The error for one candidate with two leases, which cannot work because all its elections share one session. */
 export function twoLeases(id: string, leaseMs: number, other: number): MandateError<'INVALID_OPTIONS'> {
   return new MandateError(
     'INVALID_OPTIONS',
@@ -47,13 +46,16 @@ export function twoLeases(id: string, leaseMs: number, other: number): MandateEr
   )
 }
 
-/** The report of a wait for another session with this candidate id, whose process may be dead. */
+/** Reports that this process is waiting for another session with the same candidate id, whose process may be dead. */
 export function idInUse(id: string, waitMs: number, hint = ''): BackgroundFailure {
   const message = `another process has, or had, the id '${id}': waiting up to ${Math.ceil(waitMs / 1000)} s for its session to end. Each process needs an id of its own, also in another election${hint}`
   return { during: 'opening a session', activity: 'open-session', error: new Error(message) }
 }
 
-/** A driver in JavaScript may answer `false` for a lock that another one has. That is no win. @throws INVALID_OPTIONS */
+/**
+ * A driver written in JavaScript may return `false` if the lock is taken, which must not count as a win.
+ * @throws INVALID_OPTIONS
+ */
 export function checkToken(token: unknown): void {
   if (typeof token !== 'bigint' && !/^[1-9]\d*$/.test(String(token)))
     throw wrongAnswer('acquire', token, 'a bigint, and only once this session leads')
@@ -69,12 +71,17 @@ export function wrongAnswer(
   return new MandateError('INVALID_OPTIONS', message, { option: method, expected })
 }
 
-/** An outage has many texts, and a record store may put a number or an id into each. */
+/**
+ * Limits the reports per incident, because one outage has many messages, and a record store may put an id into each.
+ */
 const REPORTS_MAX = 5
 /** After this time without a failure, each cause is reported again. */
 const INCIDENT_GAP_MS = 600_000
 
-/** Returns a filter that passes each distinct failure of a repeated call once, because an outage may end in a refusal. */
+/**
+ * Returns a filter that lets each distinct failure of a retried call through once. Reporting only the first would hide
+ * an outage that turns into a refusal.
+ */
 export function newFailures(clock: Clock): (error: unknown) => boolean {
   const told = new Set<string | undefined>()
   let failedAtMs = 0
@@ -82,7 +89,7 @@ export function newFailures(clock: Clock): (error: unknown) => boolean {
     if (clock.monotonicMs() - failedAtMs > INCIDENT_GAP_MS) told.clear()
     failedAtMs = clock.monotonicMs()
     const kind = kindOf(error)
-    // A connection fails with many different texts, which all mean the same.
+    // Connection failures have many different messages for the same problem, so they are grouped by kind.
     const isOfConnection = kind === 'unreachable' || kind === 'unknown-host' || isTlsFailure(kind)
     const key = isOfConnection ? kind : messageOf(error).replaceAll(/\d+/g, '')
     if (told.has(key) || told.size >= REPORTS_MAX) return false

@@ -13,7 +13,7 @@ import type {
 import { entryProblem, refusedCandidacy } from './entry-rules.ts'
 import type { EntryRules } from './entry-rules.ts'
 
-/** Applies the rules of every session to a driver that manages its sessions itself (`BackendDriver`). */
+/** Enforces the rules that apply to all sessions on a `BackendDriver`, which manages its sessions itself. */
 export class GuardedSession implements Session {
   readonly scope: string
   /** Undefined until the session is known to be lost. */
@@ -23,7 +23,7 @@ export class GuardedSession implements Session {
   readonly releaseAtExit: (() => void) | undefined
   readonly #session: Session
   readonly #rules: EntryRules
-  /** By election. Leaving an old candidacy late must not remove the next one of the same election. */
+  /** Keyed by election. The value identifies the candidacy, so that a late `leave` cannot remove its successor. */
   readonly #standing = new Map<string, CandidacyEvents>()
 
   constructor(session: Session, rules: EntryRules) {
@@ -36,7 +36,7 @@ export class GuardedSession implements Session {
     if (onRenewed === undefined) return
     const listeners: ((renewal: Renewal) => void)[] = []
     this.onRenewed = (told) => {
-      // A driver takes one listener, and several elections share this session.
+      // A driver accepts only one listener, but several elections share this session.
       if (listeners.push(told) > 1) return
       onRenewed.call(session, (renewal) => {
         for (const listener of listeners) listener(renewal)

@@ -14,7 +14,7 @@ const noAnswer = new MandateError('BACKEND_UNAVAILABLE', 'no answer', {})
 const forbidden = (): Promise<never> =>
   Promise.reject(new MandateError('FORBIDDEN', 'no right to delete', { reason: 'no right to delete' }))
 
-/** A session on a store whose answers the test gives. `story` lists what happened, in order. */
+/** A session on a store whose replies the test supplies. `story` lists what happened, in order. */
 class Store {
   readonly clock = manualClock()
   readonly story: string[] = []
@@ -163,7 +163,7 @@ describe('a managed candidacy', () => {
     expect(store.story).toEqual(['ended e resigned', 'close'])
   })
 
-  it('repeats a release that failed', async () => {
+  it('retries a release that failed', async () => {
     const store = new Store()
     void (await store.win(1n)).leave({})
     await store.pass(0)
@@ -172,7 +172,7 @@ describe('a managed candidacy', () => {
     expect(store.story.slice(2)).toEqual(['release e', `report release of election 'e'`, 'release e'])
   })
 
-  it('repeats a campaign that failed, and ends if the store refuses it', async () => {
+  it('retries a campaign that failed, and ends if the store refuses it', async () => {
     const store = new Store()
     store.enter()
     await store.pass(0)
@@ -184,7 +184,7 @@ describe('a managed candidacy', () => {
     expect(store.story.slice(0, 4)).toEqual(expected)
   })
 
-  it('answers a leave within a lease although the store does not', async () => {
+  it('resolves a leave within a lease, even if the store does not answer', async () => {
     const store = new Store()
     const answers: string[] = []
     void (await store.win(1n)).leave({}).then((answer) => answers.push(answer))
@@ -194,7 +194,7 @@ describe('a managed candidacy', () => {
 })
 
 describe('a managed session', () => {
-  it('ends when it may not release an election, so that another candidate can lead there', async () => {
+  it('ends if it is forbidden to release an election, so that another candidate can lead it', async () => {
     const store = new Store({ release: forbidden })
     const candidacy = await store.win(1n)
     await store.win(2n, 'other')
@@ -213,7 +213,7 @@ describe('a managed session', () => {
     expect(store.story.at(-1)).toBe('ended late session-lost')
   })
 
-  it('gives another leader its lease to stop after two forbidden releases', async () => {
+  it('gives the leader of another election its lease to stop, even after two forbidden releases', async () => {
     const store = new Store({ release: forbidden })
     const leaving = [await store.win(1n), await store.win(2n, 'second')]
     await store.win(3n, 'other')
@@ -249,7 +249,7 @@ describe('a managed session', () => {
   })
 })
 
-describe('a request of an operator to hand over', () => {
+describe("an operator's handover request", () => {
   it('has no effect on a later leadership', async () => {
     const store = new Store()
     await store.win(7n)
@@ -265,7 +265,7 @@ describe('a request of an operator to hand over', () => {
     expect(await answer).toBe('no-such-candidate')
   })
 
-  it('gives a refusal to its copies, too, but not to a later request', async () => {
+  it('refuses duplicates of a refused request, but not a later request', async () => {
     const store = new Store()
     await store.win(7n)
     const copies = [await store.requestHandover(7n, 'b'), await store.requestHandover(7n, 'b')]

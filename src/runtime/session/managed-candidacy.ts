@@ -1,4 +1,4 @@
-/** The life of one candidacy, the same for every store. */
+/** The lifecycle of one candidacy, which is the same for every store. */
 import type {
   Cancellable,
   Candidacy,
@@ -27,24 +27,24 @@ export interface CandidacyHost {
   readonly clock: Clock
   /** Aborts when the session has ended. The store then frees everything that the session held. */
   readonly over: AbortSignal
-  /** Returns `own`, or the newest renewal of the session, unless that lease has run out. */
+  /** Returns `own`, or else the session's newest renewal, unless its lease has expired. */
   liveRenewal(own: Renewal | undefined): Renewal | undefined
   /** Why the session is not being renewed. */
   failure(): OngoingFailure | undefined
-  /** Calls `proven` at the next renewal. */
+  /** Calls the candidacy's `proven` at the next renewal. */
   awaitProof(candidacy: ManagedCandidacy): void
-  /** The next candidacy in this election waits for `released`. */
+  /** Reports that a candidacy has ended. The next one in the same election waits for `released`. */
   ended(candidacy: ManagedCandidacy, released: Promise<void>): void
-  /** The wait before a failed call is repeated; resolves early when the session has ended. */
+  /** Waits before a failed call is retried, and resolves early if the session ends. */
   pause(tries: number): Promise<void>
-  /** Resolves with what `promise` gives, or with `unknown` if that takes too long. */
+  /** Resolves with the result of `promise`, or with `unknown` if that takes too long. */
   answer<T>(promise: Promise<T>, o: Cancellable): Promise<T | 'unknown'>
-  /** The store forbids a release, so the session must not be renewed any more. */
+  /** Stops renewing the session, because the store has forbidden a release. */
   abandon(cause: unknown): void
   report(during: string, error: unknown, activity?: BackgroundFailure['activity']): void
 }
 
-/** Made once, because an exception with its stack costs as much as the rest of a release. */
+/** Created only once, because capturing an exception's stack costs as much as the rest of a release. */
 const CANDIDACY_ENDED = new DOMException('the candidacy has ended', 'AbortError')
 
 const late = Symbol('late')
@@ -59,7 +59,9 @@ const SIGNAL: PropertyDescriptor = {
 
 type State =
   | { readonly is: 'asking' }
-  /** The store granted the election. The caller gets the win after a renewal that proves the session alive. */
+  /**
+   * The store has granted the election, but the win is reported only once a renewal proves that the session is alive.
+   */
   | { readonly is: 'granted'; readonly token: bigint }
   | { readonly is: 'held'; readonly token: bigint }
   | { readonly is: 'over' }
@@ -71,21 +73,21 @@ export class ManagedCandidacy implements Candidacy {
   readonly #host: CandidacyHost
   readonly #abort = new LateSignal()
   #state: State = { is: 'asking' }
-  /** Settles with the newest call of `acquire`. Undefined: no request was sent to the store. */
+  /** Settles with the latest call of `acquire`. Undefined if no request has been sent to the store. */
   #acquiring: Promise<unknown> | undefined
   /** `claim.lost` was called before `acquire` resolved. */
   #isLost = false
   #isToldToWait = false
   #failure: OngoingFailure | undefined
-  /** An operator's request that arrived before the win which it names. */
+  /** An operator's request that arrived before the win that it refers to. */
   #earlyRequest: OperatorRequest | undefined
   /** The newest update of the metadata. */
   #updating: Promise<unknown> | undefined
-  /** The checks of operators' targets that are under way, by target. */
+  /** The pending checks of whether an operator's chosen successor is waiting, keyed by its id. */
   #targetChecks: Map<string, Promise<boolean | null | undefined>> | undefined
-  /** The newest `isWaiting`. */
+  /** The latest call of `isWaiting`. */
   #question: Promise<unknown> = Promise.resolve()
-  /** Set where each election has a lease of its own. */
+  /** Only set if each election has its own lease. */
   #ownRenewal: Renewal | undefined
 
   constructor(request: CandidacyRequest, on: CandidacyEvents, host: CandidacyHost) {
@@ -109,7 +111,8 @@ export class ManagedCandidacy implements Candidacy {
         else this.proven()
       },
       rankChanged: (order) => this.#rankChanged(order),
-      // Last: in Node.js 20 an object that begins with a copy gets each further field fifty times as slowly.
+      // The spread comes last, because Node.js 20 adds fields fifty times more slowly to a literal that begins with
+      // one.
       ...request,
     }
     this.claim = Object.defineProperty(claim, 'signal', SIGNAL) as typeof claim & Pick<Claim, 'signal'>
@@ -123,7 +126,7 @@ export class ManagedCandidacy implements Candidacy {
     return this.#failure ?? this.#host.failure()
   }
 
-  /** Asks the store until there is an answer. */
+  /** Calls `acquire` until the store grants or refuses the election. */
   async campaign(): Promise<void> {
     const isNews = newFailures(this.#host.clock)
     for (let tries = 1; this.#isAsking(); tries++) {
@@ -148,7 +151,7 @@ export class ManagedCandidacy implements Candidacy {
     }
   }
 
-  /** A driver in JavaScript may throw before it returns a promise, or return another kind of promise. */
+  /** A driver written in JavaScript may throw synchronously, or return a foreign kind of promise. */
   #acquire(): Promise<bigint> {
     try {
       return Promise.resolve(this.#host.driver.acquire(this.claim))
@@ -179,12 +182,12 @@ export class ManagedCandidacy implements Candidacy {
 
   // ---- an operator's request ------------------------------------------------------------------------------------
 
-  /** Undefined: the request names another leadership, or one that is not won yet. */
+  /** Resolves with undefined if the request refers to another leadership, or to one that has not been won yet. */
   async handoverRequested(request: OperatorRequest): Promise<'told' | 'no-such-candidate' | undefined> {
     const { token, to } = request
     if (!this.holds) this.#earlyRequest = request
     if (!this.#leads(token)) return undefined
-    // Without an answer the operator repeats the request.
+    // If this gives no answer, the operator repeats the request.
     const waits = to === null || (await this.#checkTarget(to))
     if (waits === null || !this.#leads(token) || this.#on.handoverRequested === undefined) return undefined
     if (waits === false) return 'no-such-candidate'
@@ -192,7 +195,10 @@ export class ManagedCandidacy implements Candidacy {
     return 'told'
   }
 
-  /** Copies of a request share one check. Otherwise a copy could act after the operator got a refusal. Null: no answer. */
+  /**
+   * Duplicates of a request share one check, or a duplicate could take effect after the operator was refused. Resolves
+   * with null if the store does not answer.
+   */
   #checkTarget(to: string): Promise<boolean | null | undefined> {
     const checks = (this.#targetChecks ??= new Map<string, Promise<boolean | null | undefined>>())
     const waits =
@@ -204,7 +210,7 @@ export class ManagedCandidacy implements Candidacy {
     return waits
   }
 
-  /** One question at a time, because the engines answer only one, and an operator may ask during a transfer. */
+  /** Sends one query at a time, because the engines handle only one, and an operator may ask during a transfer. */
   #waits(candidate: string, o: Cancellable): Promise<boolean | undefined> {
     const answer = this.#question.then(() => this.#host.driver.isWaiting?.(this.claim, candidate, o))
     this.#question = answer.catch(() => undefined)
@@ -225,15 +231,15 @@ export class ManagedCandidacy implements Candidacy {
   async transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
     if (!this.holds || this.#host.driver.isWaiting === undefined) return 'refused'
     const question = this.#waits(to, o).catch(() => false)
-    // The question changes nothing at the store. Without an answer the leadership goes on.
+    // The query changes nothing in the store, so the leadership continues if it goes unanswered.
     if ((await this.#host.answer(question, o)) !== true || !this.holds) return 'refused'
     const left = await this.#host.answer(this.end('transferred', undefined, to), o)
     if (left === 'unknown') return 'unknown'
-    // The successor left meanwhile, so the election is free.
+    // `was-not-holder` here means that the successor has left in the meantime, so the election is free.
     return left === 'left' ? 'done' : 'refused'
   }
 
-  /** Sends updates one after the other, so that the newest one remains. */
+  /** Sends updates one at a time, so that the newest one takes effect last. */
   proclaim(metadata: Metadata, o: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'> {
     const update = async (): Promise<'done' | 'was-not-holder' | 'unknown'> => {
       const { driver } = this.#host
@@ -262,7 +268,7 @@ export class ManagedCandidacy implements Candidacy {
 
   #lost(reason: LossReason | undefined, cause: unknown): void {
     if (this.#isAsking()) this.#isLost = true
-    // The caller was not notified of this win, so nothing is lost for it, and the campaign goes on.
+    // The caller has not been told of this win, so it has lost nothing, and the campaign continues.
     if (this.#state.is === 'granted') {
       this.#state = { is: 'asking' }
       // Runs after the driver's call has returned, because the driver may still have to remove the old entry.
@@ -282,13 +288,13 @@ export class ManagedCandidacy implements Candidacy {
   }
 
   /**
-   * Returns after the first attempt, but repeats the release until it succeeds, because the session lives on and
-   * nothing expires.
+   * Answers the caller after the first attempt, but retries until the release succeeds, because the session stays alive
+   * and the election would never expire.
    */
   async #release(successor: string | undefined, answer: (is: LeaveResult) => void): Promise<void> {
     const { driver, over, report, pause, abandon } = this.#host
     if (this.#acquiring === undefined) return answer('was-not-holder')
-    // A win that is on its way arrives first, and is released too.
+    // Wait for a pending `acquire`, so that a win in flight is released too.
     await (driver.releaseCancels === true ? undefined : this.#acquiring)
     if (this.#updating !== undefined) await this.#host.answer(this.#updating, {})
     const isNews = newFailures(this.#host.clock)

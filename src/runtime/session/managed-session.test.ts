@@ -53,13 +53,13 @@ function stage(open: (on: SessionEvents) => SessionDriver, replaced: Partial<Sto
   const onBackgroundFailure = ({ during, error }: BackgroundFailure): void =>
     void reports.push(`${during}: ${String(error)}`)
   const backend = defineStore(() => store, { ...options, onBackgroundFailure })
-  /** A leadership of an election that is won at once. */
+  /** Wins an election immediately, and returns the leadership. */
   const lead = async (name: string): Promise<Leadership> => {
     const campaign = createElection({ name, backend, candidate }).campaign()
     await clock.advanceAsync(0)
     return campaign
   }
-  /** When work of `lead()` began. */
+  /** Calls `lead()`, and returns the times at which its work began. */
   const work = (name: string): number[] => {
     const begins: number[] = []
     void createElection({ name, backend, candidate }).lead(({ signal }) => {
@@ -132,7 +132,7 @@ it('a standby reports the same failure again after an hour without failures', as
 })
 
 describe('the next session', () => {
-  it('is opened at once when the store ended this one, and work goes on', async () => {
+  it('opens immediately after the store has ended the previous one, and work resumes', async () => {
     let events!: SessionEvents
     const { clock, work } = stage((on) => {
       events = on
@@ -145,21 +145,21 @@ describe('the next session', () => {
     expect(begins).toEqual([0, 100])
   })
 
-  it('is opened if the store ended this one while it was opening', async () => {
+  it('opens if the store ended the previous one while that was opening', async () => {
     let opened = 0
     const { backend, clock, work } = stage((on) => {
       opened += 1
       if (opened === 1) on.ended('session-lost')
       return sessionWith()
     })
-    // An election that waits for its turn keeps its share for as long.
+    // An election that is waiting to campaign keeps its share of the session meanwhile.
     await Promise.all([backend.share({ candidateId: 'me', leaseMs: 1000 }, {}), clock.advanceAsync(0)])
     const begins = work('e')
     await clock.advanceAsync(1000)
     expect([opened, begins.length]).toEqual([2, 1])
   })
 
-  it('waits until the store has closed one that could not release an election', async () => {
+  it('waits until the store has closed a session that could not release an election', async () => {
     const open = new Set<number>()
     let last = 0
     const { clock, lead, work } = stage(() => {
@@ -199,7 +199,7 @@ describe('a release that the store forbids', () => {
   })
 })
 
-describe('the end', () => {
+describe('closing', () => {
   it('closes all sessions before the driver, including one that was given up', async () => {
     const story: string[] = []
     const { backend, clock, lead } = stage(
@@ -300,7 +300,7 @@ it('a leader may resign while an operator asks it to hand over', async () => {
   expect(await asked).toBe('ended')
 })
 
-it('takes what a driver in JavaScript returns: a value, or a promise of another library', async () => {
+it('accepts a plain value or a foreign promise from a JavaScript driver', async () => {
   const thenable = { then: (resolve: (token: bigint) => void) => resolve(7n) }
   for (const acquired of [7n, thenable]) {
     const { lead } = stage(() => sessionWith({ acquire: () => acquired as never }))
@@ -317,7 +317,7 @@ it('a session that was opened late is renewed in time for the lease, which count
   expect(begins).toHaveLength(1)
 })
 
-describe('a driver that answers in its own way', () => {
+describe('a driver with unconventional return values', () => {
   it.each([false, null, 0, true])('does not win with %s from acquire', async (answer) => {
     const { backend, clock } = stage(() => sessionWith({ acquire: () => Promise.resolve(answer as never) }))
     const campaign = createElection({ name: 'job', backend, candidate }).campaign().catch(String)
@@ -332,18 +332,21 @@ describe('a driver that answers in its own way', () => {
     expect(await leadership.lost).toBe('revoked')
   })
 
-  it.each([true, {}])('is told about %j from renew, which is not called in a loop', async (answer) => {
-    let calls = 0
-    const renew = () => Promise.resolve((calls++, answer) as never)
-    const { lead, clock, reports } = stage(() => sessionWith({ renew }))
-    await lead('job')
-    await clock.advanceAsync(900)
-    expect(reports).toEqual([expect.stringContaining('renew() of the driver resolved with')])
-    expect(calls).toBeLessThan(20)
-  })
+  it.each([true, {}])(
+    'gets an error for %j from renew, which is not retried in a tight loop',
+    async (answer) => {
+      let calls = 0
+      const renew = () => Promise.resolve((calls++, answer) as never)
+      const { lead, clock, reports } = stage(() => sessionWith({ renew }))
+      await lead('job')
+      await clock.advanceAsync(900)
+      expect(reports).toEqual([expect.stringContaining('renew() of the driver resolved with')])
+      expect(calls).toBeLessThan(20)
+    },
+  )
 })
 
-it('gives a grant back that no renewal proves in time, and says why', async () => {
+it('gives up a grant that no renewal confirms in time, and says why', async () => {
   let closed = 0
   const renew = (): Promise<number> => new Promise((resolve) => clock.setTimer(1100, () => resolve(1000)))
   const { clock, work, reports } = stage(() =>

@@ -1,4 +1,4 @@
-/** The life of one session, the same for every store: its candidacies, and its end. */
+/** The lifecycle of one session and its candidacies, which is the same for every store. */
 import type {
   BackendEnv,
   Cancellable,
@@ -32,9 +32,9 @@ import type { SessionDriver, SessionEvents, StoreDriver } from './store-driver.t
 
 /** A caller waits at most this long for an answer. The request itself continues. */
 const ANSWER_MAX_MS = 3000
-/** The store's clock may run slower than this one. */
+/** After this many leases the store has forgotten a session, even if its clock runs slower than ours. */
 const FORGET_LEASES = 1.1
-/** A grant is given up if renewals have come too late to prove it for so many leases. */
+/** A grant is given up if, for this many leases, every renewal has arrived too late to confirm it. */
 const UNPROVEN_LEASES = 3
 
 export interface ManagedSessionOptions {
@@ -46,14 +46,14 @@ export interface ManagedSessionOptions {
 export class ManagedSession implements Session {
   readonly scope: string
   readonly ticket?: () => SessionTicket
-  /** Absent where each election has a lease of its own. */
+  /** Undefined if each election has its own lease. */
   readonly onRenewed?: (told: (renewal: Renewal) => void) => void
   readonly releaseAtExit: (() => void) | undefined
   readonly #options: ManagedSessionOptions
   readonly #driver: SessionDriver
   readonly #host: CandidacyHost
   readonly #renewals: SessionRenewals
-  /** The driver reports to these. */
+  /** The callbacks for the driver. */
   readonly events: SessionEvents = {
     renewed: (renewal) => this.#renewals.renewed(renewal),
     ended: (reason, cause) => this.#ended(reason, cause),
@@ -61,15 +61,16 @@ export class ManagedSession implements Session {
   }
   readonly #candidacies = new Map<string, ManagedCandidacy>()
   /**
-   * By election. The next candidacy waits for the release. Otherwise the store would give it the old place and token.
+   * Pending releases by election. The next candidacy waits for them, or the store would give it the old place and
+   * token.
    */
   readonly #releasing = new Map<string, Promise<unknown>>()
-  /** The store granted these, but no renewal has proven the session alive since. */
+  /** Candidacies that the store has granted, but whose win no renewal has confirmed yet. */
   readonly #unproven = new Set<ManagedCandidacy>()
   readonly #observations = new Observations()
   readonly #renewalListeners: ((renewal: Renewal) => void)[] = []
   readonly #over = new AbortController()
-  /** When the first of the renewals in a row arrived that left a grant unproven. */
+  /** When the current series of renewals began that all arrived too late to confirm a grant. */
   #lateSince: number | undefined
   #rules: EntryRules | undefined
   #closing: Promise<void> | undefined
@@ -121,7 +122,10 @@ export class ManagedSession implements Session {
     return this.#options.store.scopeOf?.(election) ?? this.scope
   }
 
-  /** Undefined while the session lives. Resolves when the store has forgotten it, so that the next one can be opened. */
+  /**
+   * Undefined while the session is alive. Afterwards it resolves once the store has forgotten the session, so that the
+   * next one can be opened.
+   */
   get ended(): Promise<unknown> | undefined {
     return this.#isOver ? Promise.resolve(this.#forgotten) : undefined
   }
@@ -180,7 +184,9 @@ export class ManagedSession implements Session {
     else if (this.#driver.renew !== undefined) this.#renewedLate(renewal)
   }
 
-  /** Late renewals keep the election from all others, although this candidate never learns that it leads. */
+  /**
+   * Late renewals keep all other candidates out, although this one can never start leading, so it eventually gives up.
+   */
   #renewedLate({ grantedMs }: Renewal): void {
     const now = this.#options.env.clock.monotonicMs()
     if (now - (this.#lateSince ??= now) < UNPROVEN_LEASES * grantedMs) return
@@ -211,7 +217,7 @@ export class ManagedSession implements Session {
    * again on the next session.
    */
   #abandon(cause: unknown): void {
-    // Each election has a lease of its own, which runs out by itself.
+    // If each election has its own lease, that lease expires by itself.
     if (this.#driver.grantedMs === undefined || this.#forgotten !== undefined) return
     const forgotten = deferred<unknown>()
     this.#forgotten = forgotten.promise
@@ -220,9 +226,9 @@ export class ManagedSession implements Session {
     const { clock } = this.#options.env
     const lease = (): Promise<void> =>
       pauseAtMost(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#unused.signal)
-    // The store has refused this session already, and that was reported.
+    // A failure here is not reported, because the store's refusal of this session already was.
     const close = (): Promise<boolean> => this.#closeDriver({}, () => undefined)
-    // The leaders of its other elections get the rest of their lease to stop.
+    // Leaders of the session's other elections get the rest of their lease to stop.
     void (isLeading ? lease().then(close) : close()).then((is) => forgotten.resolve(is ? undefined : lease()))
   }
 
@@ -265,7 +271,7 @@ export class ManagedSession implements Session {
     const { election } = candidacy.claim
     this.#unproven.delete(candidacy)
     if (this.#candidacies.get(election) === candidacy) this.#candidacies.delete(election)
-    // An earlier release may still run, if this candidacy ended while it waited for it.
+    // An earlier release may still be pending, if this candidacy ended while waiting for it.
     const earlier = this.#releasing.get(election)
     const all = earlier === undefined ? released : Promise.all([earlier, released])
     this.#releasing.set(election, all)

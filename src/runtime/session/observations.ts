@@ -4,7 +4,7 @@ export interface Observation {
   close(): void
 }
 
-/** All observations of one session or reader. They are closed one by one, or together. */
+/** Tracks the observations of one session or reader, so that they can be closed individually or all together. */
 export class Observations {
   readonly #open = new Set<Observation>()
 

@@ -1,12 +1,12 @@
 import { isMandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 
-/** A timer of this length that takes twice as long shows a stall. */
+/** If a timer of this length takes twice as long, the process has stalled. */
 const TICK_MS = 500
 
 /**
- * Repeats a request once if it timed out while this process stood still. Applications often block their event loop at
- * the start, and a new connection needs several turns of it.
+ * Retries a request once if it timed out while this process was stalled. Applications often block the event loop during
+ * startup, and a new connection needs several turns of it.
  */
 export async function retryAfterStall<T>(clock: Clock, request: () => Promise<T>): Promise<T> {
   let tickedMs = clock.monotonicMs()

@@ -5,25 +5,22 @@ import type { Instant, Timer } from '../../seams/clock.ts'
 import { sessionGone, wrongAnswer } from './failures.ts'
 import type { SessionDriver } from './store-driver.ts'
 
-/** The part of the lease after which the session is renewed. */
+/** The fraction of the lease after which the session is renewed. */
 const RENEW_SHARE = 1 / 3
 /**
- * The share of the lease after which a failed renewal is repeated. Connections may break several times in one lease.
+ * The fraction of the lease after which a failed renewal is retried. Connections may break several times in one lease.
  */
 const RENEW_AGAIN_SHARE = 1 / 20
-/**
- * After so many leases without a renewal the session counts as ended, if the store may never report its end
- * (`endsBySilence`).
- */
+/** With `endsBySilence`, the session counts as ended after this many leases without a renewal. */
 const SILENT_LEASES = 3
 
 interface RenewalOptions {
   readonly env: BackendEnv
-  /** Unless the store grants another one. */
+  /** The lease to assume, unless the store grants a different one. */
   readonly leaseMs: number
   /** An instant before the session was requested. */
   readonly sentAt: Instant
-  /** Aborts when the session has ended. Call `stop` before. */
+  /** Aborts when the session has ended. `stop` must be called first. */
   readonly over: AbortSignal
 }
 
@@ -36,7 +33,7 @@ interface RenewalEvents {
 }
 
 export class SessionRenewals {
-  /** As the store granted it last. */
+  /** The lease that the store granted most recently. */
   leaseMs: number
   newest: Renewal | undefined
   readonly #driver: SessionDriver
@@ -60,7 +57,7 @@ export class SessionRenewals {
     this.#openedAt = env.clock.holderInstant()
     this.leaseMs = grantedMs ?? leaseMs
     if (grantedMs !== undefined && openingRenews !== false) this.newest = { sentAt, grantedMs }
-    // The lease counts from the request, and the answer may have been read late by a program that was still loading.
+    // The lease counts from the request, and a program that was still loading may have read the reply late.
     const usedMs = env.clock.monotonicMs() - sentAt.monotonicMs
     this.#renewIn(Math.max(0, this.leaseMs * RENEW_SHARE - usedMs))
     this.#awaitRenewal()
@@ -74,7 +71,7 @@ export class SessionRenewals {
     return isSilent ? { error: sessionGone(), since: wallMs } : undefined
   }
 
-  /** The next renewal is sent at once. */
+  /** Sends the next renewal immediately. */
   hurry(): void {
     this.#renewIn(0)
   }
@@ -103,12 +100,12 @@ export class SessionRenewals {
 
   async #renew(): Promise<void> {
     const sentAt = this.#env.clock.holderInstant()
-    // Scheduled now, because a call without an answer must not delay the next one.
+    // Schedule the next renewal first, so that an unanswered call cannot delay it.
     this.#renewIn(this.leaseMs * RENEW_SHARE)
     try {
       const grantedMs = await this.#driver.renew?.({ signal: this.#over })
       if (grantedMs === undefined) return this.#on.ended()
-      // A driver in JavaScript may say so with null, false, or a time that has passed.
+      // A driver written in JavaScript may signal the end with null, false or a time that is not positive.
       if (grantedMs <= 0) return this.#on.ended()
       // `true` would count as 1 ms.
       if (typeof grantedMs === 'boolean' || !(grantedMs > 0))

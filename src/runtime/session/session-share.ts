@@ -3,7 +3,9 @@ import type { DeadSessions } from './dead-sessions.ts'
 
 type EndingSession = Session & { readonly ended: Promise<unknown> | undefined }
 
-/** A class, because an object literal with a getter takes several times the memory, and every election has one. */
+/**
+ * This is a class because every election has one, and an object literal with a getter takes several times the memory.
+ */
 export class Share implements SessionShare {
   readonly session: EndingSession
   readonly leave: (o: Cancellable) => Promise<void>

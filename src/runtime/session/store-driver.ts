@@ -1,6 +1,6 @@
 /**
- * The driver that a store needs for elections. `ManagedSession` does the rest: the life of sessions and candidacies,
- * retries and their order.
+ * The interface that a store's driver implements. `ManagedSession` does the rest: it manages the lifecycle of sessions
+ * and candidacies, and retries and orders the calls.
  */
 import type {
   BackendCapabilities,
@@ -17,7 +17,7 @@ import type {
   SessionTicket,
 } from '../../contract/backend.ts'
 
-/** As `BackendDriver`, with a `SessionDriver` in place of a `Session`. */
+/** Like `BackendDriver`, but with a `SessionDriver` instead of a `Session`. */
 export interface StoreDriver extends Omit<
   BackendDriver,
   'capabilities' | 'facts' | 'open' | 'openObserver' | 'ask'
@@ -28,12 +28,12 @@ export interface StoreDriver extends Omit<
    * @throws DUPLICATE_ID, BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, CANCELLED, …
    */
   open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver>
-  /** The scope within which tokens compare, for observers that have no session. */
+  /** Returns the scope within which tokens are comparable, for observers that have no session. */
   scope(o: Cancellable): Promise<string>
-  /** Present where each election has a scope of its own. Known once the election was won or observed. */
+  /** Only needed if each election has its own scope. It is called after the election has been won or observed. */
   scopeOf?(election: string): string
   /**
-   * Delivers the present state first, then changes. All sessions and observers of the backend use this method, so it
+   * Delivers the current state first, then changes. All sessions and observers of the backend use this method, so it
    * may share its watches.
    */
   observe(election: string, on: ObserveEvents): { close(): void }
@@ -52,7 +52,8 @@ export interface SessionEvents {
    */
   ended(reason?: LossReason, cause?: unknown): void
   /**
-   * An operator's request arrived. Send the result back. Undefined: the request is not for this session, or not yet.
+   * Delivers an operator's request, and resolves with the result to send back. Undefined means that the request is not
+   * for this session, or not yet.
    */
   handoverRequested(request: OperatorRequest): Promise<'told' | 'no-such-candidate' | undefined>
 }
@@ -64,7 +65,9 @@ export interface SessionEvents {
 export interface Claim extends CandidacyRequest {
   /** Aborts when the candidate gives up. */
   readonly signal: AbortSignal
-  /** The candidate waits for another leadership to end. Call it in each `acquire` that has to wait. */
+  /**
+   * Reports that the candidate is waiting for another leadership to end. Call it in each `acquire` that has to wait.
+   */
   waiting(): void
   /** Only with `expiry: 'observed'`: another leader has written its record since this claim first read it. */
   rivalIsAlive?(leader: LeaderRecord): void
@@ -79,43 +82,47 @@ export interface Claim extends CandidacyRequest {
    * resolves.
    */
   renewed(renewal: Renewal): void
-  /** Advisory stores: the rank of this leadership rose. */
+  /** Only for advisory stores. Reports that the rank of this leadership has risen. */
   rankChanged(order: bigint): void
 }
 
 export interface SessionDriver {
   readonly scope: string
   /**
-   * The time to live that the store granted, in ms. It may differ from the one requested. Undefined: each election has
-   * its own.
+   * The time to live that the store has granted, in ms, which may differ from the request. Undefined if each election
+   * has its own.
    */
   readonly grantedMs: number | undefined
   /**
-   * False: opening the session proves no lease yet, so the first win waits for `SessionEvents.renewed`. @default true
+   * Set this to false if opening the session does not start a lease. The first win then waits for
+   * `SessionEvents.renewed`.
+   * @default true
    */
   readonly openingRenews?: boolean
   /** True if the store may never report the end of the session. It then ends after three leases without a renewal. */
   readonly endsBySilence?: boolean
   /**
-   * Campaigns, and resolves with the token once this session leads. Called again after `lost`, and after an error that
-   * may pass. It then uses what an earlier call left at the store. Settles soon after `claim.signal` aborts.
+   * Campaigns, and resolves with the token once this session leads. It is called again after `lost` and after a
+   * transient error, and should then reuse what the earlier call left in the store. It must settle soon after
+   * `claim.signal` aborts.
    * @throws BACKEND_UNAVAILABLE to be called again. Any other `MandateError` refuses the candidacy
    */
   acquire(claim: Claim): Promise<bigint>
   /**
-   * Gives up everything that this claim has at the store: a place in the queue, the election, or a request that may
-   * still take effect. Not called while `acquire` runs, unless `releaseCancels` is true. Repeated until it resolves, and
-   * this session does not enter the election before that. `successor` leads next if it still waits; otherwise the first
-   * in line does, and a store that notices this resolves with `absent`.
-   * Send a request only if the claim may have something at the store: a release that the store forbids ends the whole
-   * session.
+   * Gives up everything that this claim has in the store: a place in the queue, the election, or a request that may
+   * still take effect. It is not called while `acquire` is running, unless `releaseCancels` is true. It is retried
+   * until it resolves, and the session does not re-enter the election before then.
+   *
+   * `successor` leads next if it is still waiting. Otherwise the first in line does, and a store that notices this
+   * resolves with `absent`. Send a request only if the claim may have something in the store, because a release that
+   * the store forbids ends the whole session.
    */
   release(claim: Claim, o: { readonly successor?: string | undefined }): Promise<'released' | 'absent'>
-  /** True if `release` may come while `acquire` runs, and makes sure that it wins nothing. It then need not settle. */
+  /** True if `release` may be called during `acquire`, and prevents it from winning. `acquire` then need not settle. */
   readonly releaseCancels?: boolean
-  /** Replaces the leader's public metadata, one call at a time. False: the claim does not lead any more. */
+  /** Replaces the leader's public metadata. Calls never overlap. Resolves with false if the claim no longer leads. */
   updateMetadata?(claim: Claim, metadata: Metadata, o: Cancellable): Promise<boolean>
-  /** Whether `candidate` waits in this claim's election. Present where a leader can choose its successor. */
+  /** Whether `candidate` is waiting in this claim's election. Only needed if a leader can choose its successor. */
   isWaiting?(claim: Claim, candidate: string, o: Cancellable): Promise<boolean>
   /**
    * Renews everything that the session holds. Resolves with the time to live in ms, or with undefined if the session
@@ -130,7 +137,7 @@ export interface SessionDriver {
    * An exception is ignored. Without this method, successors wait for the lease.
    */
   releaseAtExit?: (() => void) | undefined
-  /** True if `close` does not free the session's elections immediately. Each claim is then released before. */
+  /** True if `close` does not free the session's elections immediately. Each claim is then released first. */
   readonly releasesFirst?: boolean
   /** Ends the session at the store. Settles soon after `signal` aborts, and leaves no timer and no socket. */
   close(o: { readonly signal: AbortSignal }): Promise<void>
