@@ -9,7 +9,7 @@ import type { AdvisoryLeadership } from './advisory-leadership.ts'
 import { createElection } from './election.ts'
 import type { Leadership } from './leadership.ts'
 
-/** The scripted arbiter as an advisory backend would be: the same in everything but what it declares. */
+/** Makes the scripted arbiter declare itself advisory, without changing anything else. */
 function advisory(arbiter: ScriptedArbiter): Backend<'advisory'> {
   const { backend } = arbiter
   const capabilities = { ...backend.capabilities, guarantee: 'advisory', exclusivity: [] } as const
@@ -32,7 +32,7 @@ async function leading() {
   return { arbiter, election, candidacy, leadership: await campaign }
 }
 
-it('the order of ranks is that of epochs, then of slots, and gives the rank back', () => {
+it('ranks are ordered by epoch and then slot, and can be recovered from their order', () => {
   const ranks = [
     { epoch: 1, slot: 0 },
     { epoch: 1, slot: 7 },
@@ -124,7 +124,7 @@ describe('createElection with an advisory backend', () => {
     },
   )
 
-  it('shows observers a rank, which may go back because another part of the network can have a lower one', async () => {
+  it('shows observers a rank, which may decrease because another partition can have a lower one', async () => {
     const { arbiter, election } = await leading()
     const states = election.observe()[Symbol.asyncIterator]()
     const first = states.next()

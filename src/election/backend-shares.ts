@@ -1,7 +1,7 @@
 import type { Observer, SessionShare } from '../contract/backend.ts'
 import type { ElectionSettings } from './options.ts'
 
-/** One election's shares in the session and the observer of its backend. They keep the backend running. */
+/** One election's references to its backend's shared session and observer. Holding them keeps the backend running. */
 export class BackendShares {
   readonly #settings: ElectionSettings
   readonly #closed: AbortSignal
@@ -20,7 +20,7 @@ export class BackendShares {
     return this.#session !== undefined
   }
 
-  /** Resolves with the same session again, unless it has ended. */
+  /** Resolves with the current session, or opens a new one if that has ended. */
   async session(signal: AbortSignal): Promise<SessionShare> {
     const before = this.#session
     if (before?.hasEnded === false) return before
@@ -36,7 +36,7 @@ export class BackendShares {
   async observer(signal: AbortSignal): Promise<Observer> {
     if (this.#observer !== undefined) return this.#observer.observer
     const opened = await this.#settings.backend.shareObserver({ signal, beforeClose: this.#beforeClose })
-    // Meanwhile the election may have closed, or another call may have opened one.
+    // The election may have closed in the meantime, or another call may have opened an observer.
     const kept = this.#closed.aborted ? undefined : (this.#observer ??= opened)
     if (kept !== opened) await this.#settle(opened.leave())
     if (kept === undefined) throw this.#closed.reason

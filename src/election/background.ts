@@ -7,7 +7,7 @@ import { statesOf, type StateSource } from './observe.ts'
 /** How long `start()` waits for the store to accept or refuse the candidate. */
 const START_MAX_MS = 5000
 
-/** What `start()` adds to `lead()`: it returns early, and keeps track of the leader. */
+/** Runs `lead()` in the background for `start()`, which returns early and keeps track of the current leader. */
 export class BackgroundCampaign {
   /** The last leader that was observed. */
   leader: LeaderOf<Guarantee> | undefined
@@ -23,7 +23,7 @@ export class BackgroundCampaign {
     this.#accepted.resolve()
   }
 
-  /** Rejects if `leading` does so at the start. Later there is no caller to tell, so its error is reported. */
+  /** Rejects if `leading` fails during startup. A later failure has no caller to go to, so it is reported instead. */
   async begin(leading: Promise<unknown>): Promise<void> {
     const { name, env } = this.#source.settings
     const running = leading.finally(() => this.#over.abort())

@@ -59,7 +59,7 @@ describe('campaign()', () => {
     await election.close()
   })
 
-  it('releases a win whose lease has run out on the way, and campaigns again (redlock#296)', async () => {
+  it('releases a win whose lease has expired in transit, and campaigns again (redlock#296)', async () => {
     const losses: unknown[] = []
     const listen = (message: unknown): number => losses.push(message)
     subscribe('mandate:lost', listen)
@@ -90,7 +90,7 @@ describe('campaign()', () => {
     expect((await leadership).token).toBe(3n)
   })
 
-  it('retries, and reports that, when the arbiter fails after the first session was open', async () => {
+  it('reports and retries a failure of the arbiter once a session has been open', async () => {
     const { arbiter, clock, campaign } = scripted()
     const { leadership } = await campaign()
     const away = new MandateError('BACKEND_UNAVAILABLE', 'away', {})
@@ -147,7 +147,7 @@ describe('campaign()', () => {
 })
 
 describe('a cancelled campaign never wins later', () => {
-  it('if the signal has aborted before: nothing is opened', async () => {
+  it('if the signal has already aborted: nothing is opened', async () => {
     const { arbiter, campaign } = scripted()
     const { leadership } = await campaign(AbortSignal.abort('enough'))
     await expect(leadership).rejects.toMatchObject({ code: 'CANCELLED', details: { reason: 'enough' } })
@@ -180,7 +180,7 @@ describe('a cancelled campaign never wins later', () => {
     }
   })
 
-  it('if the release is not answered: rejects, and reports that', async () => {
+  it('if the release is not answered: rejects, and reports the failure', async () => {
     const { arbiter, controller, campaign } = scripted()
     const { leadership } = await campaign(controller.signal)
     arbiter.candidacy.leaves = () => Promise.resolve('unknown')
@@ -189,7 +189,7 @@ describe('a cancelled campaign never wins later', () => {
     expect(arbiter.reports).toHaveLength(1)
   })
 
-  it('at any time of a handover: it has led, or the next candidate leads without waiting for a lease', async () => {
+  it('at any point in a handover: it has either led, or the next candidate leads without waiting for a lease', async () => {
     const outcomes = new Set<string>()
     for (let replyMs = 0; replyMs <= 40; replyMs += 4) {
       const cluster = testCluster()

@@ -24,7 +24,7 @@ import { publish } from '../observability/channels.ts'
 const RETRY_FIRST_MS = 100
 const RETRY_MAX_MS = 5000
 
-/** So many sessions in a row that end this soon are reported. */
+/** A warning is reported after this many short-lived sessions in a row. */
 const SHORT_SESSIONS = 5
 const SHORT_SESSION_MS = 10_000
 const SESSIONS_END =
@@ -41,27 +41,27 @@ export interface CampaignOptions extends Cancellable {
   readonly onAsked?: ((request: HandoverRequest) => void) | undefined
 }
 
-/** The candidate of a campaign. It has one candidacy at a time. */
+/** The candidate that runs a campaign. It has at most one candidacy at a time. */
 export interface CampaignContext {
   readonly settings: ElectionSettings
-  /** Null: always healthy. */
+  /** Null if there is no health check. */
   readonly health: HealthWatch | null
-  /** Null: this machine is never drained. */
+  /** Null if this candidate ignores `mandate drain`. */
   readonly drain: DrainedCandidate | null
   readonly retryRule: RetryRule
   readonly tracker: StateTracker
   readonly state: CandidateState
   /** Called whenever the store has queued or elected the candidate. */
   accepted(): void
-  /** Gives the open session, or opens one. */
+  /** Resolves with the open session, or opens one. */
   session(signal: AbortSignal): Promise<SessionShare>
-  /** Ends the campaign and the leadership for good. */
+  /** Ends the campaign and the leadership permanently. */
   readonly close: () => Promise<void>
   /** The newest candidacy. */
   entry: Entry | undefined
 }
 
-/** Follows a campaign that may give up. Errors end such a campaign instead of being retried. */
+/** Receives the progress of a campaign that may give up. Errors end such a campaign instead of being retried. */
 export interface SingleAttempt {
   entered(session: Session): void
   waiting(): void
@@ -73,10 +73,10 @@ interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
 }
 
 /**
- * Campaigns until it wins, while the candidate is healthy. Starts over if the candidacy ends early, or if the lease had run
- * out by the time the win arrived. Retries outages once a session was open, and other errors once the store has accepted
- * this candidate.
- * @throws CANCELLED after the release of anything that was won; the error of a refusal, or of the first session
+ * Campaigns while the candidate is healthy, until it wins. It starts over if the candidacy ends early, or if the lease
+ * has expired by the time the win arrives. Outages are retried once a session has been open, and other errors once the
+ * store has accepted this candidate.
+ * @throws CANCELLED, after releasing anything that was won; the store's refusal; the error of opening the first session
  */
 export async function campaign(
   context: CampaignContext,
@@ -92,7 +92,7 @@ export async function campaign(
     for (let attempt = 1; ; attempt++) {
       // A session can have only one candidacy in an election.
       await orAborted(context.entry?.release() ?? Promise.resolve(), signal)
-      // The peer of this process votes although its candidate waits.
+      // Keep this process's embedded peer voting while its candidate is unhealthy or drained.
       if (!signal.aborted && (health?.isHealthy === false || drain?.isDrained() === true))
         standBy ??= await settings.backend.standBy?.(settings.leaseMs, { signal, beforeClose: context.close })
       if (health?.isHealthy === false) tracker.waits('unhealthy')
@@ -119,7 +119,7 @@ export async function campaign(
       await pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, RETRY_MAX_MS), signal)
     }
   } finally {
-    // An open session keeps the peer running.
+    // From here on, an open session keeps the peer running.
     if (standBy !== undefined) await standBy.leave()
   }
 }
@@ -139,7 +139,7 @@ async function openSession(context: CampaignContext, signal: AbortSignal): Promi
   }
 }
 
-/** Gives undefined if the candidacy ended, and another one may win. */
+/** Resolves with undefined if the candidacy has ended and the campaign should try again. */
 async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
@@ -178,17 +178,17 @@ async function campaignOnce(
     if (health !== null) handOverWhenUnhealthy(health, leadership)
     return leadership
   }
-  // The outage that ended this candidacy lasts until the next one is accepted.
+  // The outage that ended this candidacy stays in `state` until the next one is accepted.
   const { failure } = entry
   if (failure !== undefined) tracker.failed('backend', failure.error, failure.since)
-  // Also releases a win that is still on its way.
+  // This also releases a win that is still in flight.
   await entry.release()
   if (signal.aborted) throw cancelled(signal, `the campaign for '${name}'`)
   if (outcome?.is === 'ended' && outcome.reason === 'refused') throw refusal(name, outcome.cause)
   return undefined
 }
 
-/** Gives undefined if the campaign is cancelled or the candidate is unhealthy, even if it has won. */
+/** Resolves with undefined if the campaign is cancelled or the candidate is unhealthy, even if it has won. */
 async function outcomeWhileHealthy(
   entry: Entry,
   signal: AbortSignal,

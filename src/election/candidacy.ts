@@ -25,7 +25,7 @@ type EntryEvents = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
 
 /** One candidacy, from entering the election to `release()`. */
 export class Entry {
-  /** Resolves with the win or the end, whichever comes first. The lease of a win may have run out on the way. */
+  /** Resolves with the win or the end, whichever comes first. A win's lease may already have expired in transit. */
   readonly outcome: Promise<Outcome>
   /** Undefined before the win. */
   leadership: HeldLeadershipBase | undefined
@@ -49,7 +49,7 @@ export class Entry {
         waiting,
         rivalIsAlive,
         won: ({ token, renewal }) => {
-          // `release()` gives back a win that arrives after it.
+          // A win that arrives after `release()` is ignored, because that call gives it back.
           if (this.leadership !== undefined || this.#hasEnded || this.#releasing !== undefined) return
           const tokenScope = session.scopeOf?.(name) ?? session.scope
           const deadline = deadlines.of(renewal)
@@ -73,7 +73,7 @@ export class Entry {
     )
   }
 
-  /** What keeps the candidacy from reaching the store. Undefined after its win or release. */
+  /** The failure that keeps the candidacy from reaching the store. Undefined once it has won or been released. */
   get failure(): OngoingFailure | undefined {
     return this.leadership === undefined && this.#releasing === undefined
       ? this.#candidacy.failure

@@ -9,10 +9,10 @@ interface SharedId {
 const inUse = new WeakMap<Backend<Guarantee>, Map<number, SharedId>>()
 
 /**
- * The id of a candidate that was not given one. A store allows one session for each id, and a session has one lease. So
- * the first lease in use gets the backend's default id, and every other lease gets that id with a suffix.
+ * The id of a candidate that was not given one. A store allows one session per id, and a session has one lease, so the
+ * first lease in use gets the backend's default id, and every other lease adds a suffix to it.
  *
- * The id is chosen when it is first needed, so that an election that only observes does not occupy the plain one.
+ * The id is chosen when it is first needed, so that an election that only observes does not take the plain one.
  */
 export class DefaultCandidateId {
   readonly #plain: string

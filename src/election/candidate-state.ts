@@ -24,7 +24,7 @@ export interface FailingState {
   readonly error: unknown
 }
 
-/** Opening a session may have to wait for an earlier lease, and then for a vote. Anything longer is a failure. */
+/** Opening a session may have to wait for an earlier lease and then for a vote. Anything longer counts as a failure. */
 const OPENING_LEASES = 2
 const OPENING_SLACK_MS = 5000
 
@@ -56,7 +56,10 @@ export class StateTracker {
     if (reason !== 'connecting') this.#failing = undefined
   }
 
-  /** Embedded backends wait for a quorum without an error, so the time that this takes is the only sign. */
+  /**
+   * Times the opening of a session. Embedded backends wait for a quorum without an error, so the delay is the only
+   * symptom.
+   */
   opensSession(isOpening: boolean): void {
     this.#openingAtMs = isOpening ? this.#clock.monotonicMs() : undefined
   }

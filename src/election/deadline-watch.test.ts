@@ -63,7 +63,7 @@ describe('DeadlineWatch', () => {
     expect(expired).toEqual(['early at 200', 'between at 500', 'late at 1000'])
   })
 
-  it('checks at intervals, because timers do not count the sleep of a machine', () => {
+  it('checks at intervals, because timers do not run while the machine is suspended', () => {
     const { clock, deadline, expired } = scene()
     const entry = deadline('a', 1000, 125)
     clock.advance(300)

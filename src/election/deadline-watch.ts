@@ -3,15 +3,16 @@ import type { Clock, Timer } from '../seams/clock.ts'
 export interface Deadline {
   /** 0 after the deadline. */
   remainingMs(): number
-  /** Timers do not count the time in which the machine sleeps, so the deadline is checked this often. */
+  /** The deadline is checked at least this often, because timers do not run while the machine is suspended. */
   readonly lookEveryMs: number
-  /** Called once, in a timer phase, after the deadline. Removes this deadline from the watch. */
+  /** Called once from a timer when the deadline has passed. It must remove this deadline from the watch. */
   expire(): void
 }
 
 /**
- * Watches the deadlines of one session with one timer. A renewal does not touch the timer: when it fires, it is set again.
- * It does not read queued packets first. A leader whose deadline has passed must stop, even if a renewal has arrived.
+ * Watches all deadlines of one session with a single timer. A renewal does not reset the timer, which is simply rearmed
+ * when it fires. It does not read queued packets first, because a leader whose deadline has passed must stop even if a
+ * renewal has arrived.
  */
 export class DeadlineWatch {
   readonly #clock: Clock
@@ -45,7 +46,7 @@ export class DeadlineWatch {
   }
 
   #arm(waitMs: number): void {
-    // Rounded up, because a timer of less than 1 ms fires at once, again and again.
+    // Round up, because a timer of less than 1 ms would fire immediately, over and over.
     const delayMs = Math.ceil(waitMs)
     const dueMs = this.#clock.monotonicMs() + delayMs
     if (this.#timer !== undefined) {

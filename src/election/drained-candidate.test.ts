@@ -78,7 +78,7 @@ it('a leader on a drained machine stops its work, and then the next candidate le
   expect(a.machine.led).toEqual([])
   expect((await settled(second)).isValid()).toBe(true)
 
-  // It stays alive, and leads again when the election is free and its machine is back.
+  // The candidate stays alive, and leads again once the election is free and its machine is undrained.
   await settled((await second).resign())
   await clock.advanceAsync(10_000)
   expect(a.machine.led).toEqual([])
@@ -147,7 +147,7 @@ it('an onHandoverRequest that rejects is reported', async () => {
   await settled(a.election.close())
 })
 
-it('a candidate that cannot look whether its machine is drained leads, and reports why once', async () => {
+it('a candidate that cannot check whether its machine is drained leads anyway, and reports the problem once', async () => {
   const { settled, a } = twoMachines()
   a.machine.problem = new Error('EACCES')
   await settled((await settled(a.election.campaign())).resign())
@@ -156,7 +156,7 @@ it('a candidate that cannot look whether its machine is drained leads, and repor
   await settled(a.election.close())
 })
 
-it('work that ignores its signal keeps the drain waiting, also after the release', async () => {
+it('work that ignores its signal keeps the drain waiting, even after the release', async () => {
   const { clock, settled, a, b } = twoMachines()
   let endWork: (() => void) | undefined
   void a.election.lead(() => new Promise<void>((resolve) => (endWork = resolve)))

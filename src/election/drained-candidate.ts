@@ -4,11 +4,11 @@ import type { ElectionSettings } from './options.ts'
 import { orAborted } from '../waiting/abort.ts'
 import type { Drain } from '../seams/drain.ts'
 
-/** What one candidate does while its machine is drained: it waits, and gives up what it leads. */
+/** Makes one candidate give up its leadership and wait while its machine is drained. */
 export class DrainedCandidate {
   readonly #drain: Drain
   readonly #settings: ElectionSettings
-  /** Set from a campaign until `close()`, because starting a watch costs more than a campaign. */
+  /** The watch is kept from the first campaign until `close()`, because starting one costs more than a campaign. */
   #unwatch: (() => void) | undefined
   #entry: Entry | undefined
   #undrained = (): void => undefined
@@ -18,7 +18,7 @@ export class DrainedCandidate {
     this.#settings = settings
   }
 
-  /** Begins to watch the machine. */
+  /** The first call starts watching the machine's drain marker. */
   isDrained(): boolean {
     this.#unwatch ??= this.#drain.watch(() => this.#look())
     this.#reportProblem()
@@ -33,7 +33,7 @@ export class DrainedCandidate {
     await orAborted(new Promise<void>((resolve) => (this.#undrained = resolve)), signal)
   }
 
-  /** From now on this candidacy gives way when the machine is drained. */
+  /** Registers a candidacy, which will withdraw when the machine is drained. */
   entered(entry: Entry): void {
     this.#entry = entry
     if (this.#drain.isDrained) entry.giveWay()

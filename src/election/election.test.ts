@@ -57,7 +57,7 @@ describe('an election', () => {
     await election.close()
   })
 
-  it('has methods that work without the object', async () => {
+  it('has bound methods', async () => {
     const { campaign, close, current, lead, observe } = createElection({ name: 'billing', backend: memory() })
     expect(await lead(({ token }) => token)).toBe(1n)
     const leadership = await campaign()
@@ -137,7 +137,7 @@ describe('an election', () => {
     expect(first.isValid()).toBe(true)
   })
 
-  it('refuses another exclusivity than the election has, naming both', async () => {
+  it("refuses a mode that differs from the election's, and names both", async () => {
     const cluster = testCluster()
     await cluster.run(cluster.process('a').election('billing').campaign())
     const other = cluster.run(cluster.process('b').election('billing', { exclusivity: 'token' }).campaign())
@@ -161,7 +161,7 @@ describe('an election', () => {
     expect(await first.lost).toBe('superseded')
   })
 
-  it('gives the reason of each loss', async () => {
+  it('reports the reason of each loss', async () => {
     const cluster = testCluster()
     const election = cluster.process('a').election('billing')
     const revoked = await cluster.run(election.campaign())
@@ -243,7 +243,7 @@ describe('close()', () => {
     expect(arbiter.sessions).toEqual([])
   })
 
-  it('in the work of lead() settles after drainMs', async () => {
+  it('settles after drainMs if it is called from the work of lead()', async () => {
     const arbiter = new ScriptedArbiter()
     const election = createElection({ name: 'billing', backend: arbiter.backend })
     const result = election.lead(() => election.close(), { drainMs: 100 })
@@ -253,7 +253,7 @@ describe('close()', () => {
   })
 })
 
-describe('the close() of a backend', () => {
+describe('closing a backend', () => {
   it('lets the work of its elections drain under their lease first', async () => {
     const cluster = testCluster()
     const { backend } = cluster.process('a')

@@ -29,13 +29,13 @@ import { invalidOption } from '../input/invalid-option.ts'
 
 export type { Election } from './election-api.ts'
 
-/** How often an attempt starts over because a call with the same candidate id was just finishing. */
+/** How many times an attempt is made if it collides with a finishing call that has the same candidate id. */
 const DUPLICATE_TRIES = 3
 
-/** Returns a turn of the event loop if the caller must wait for one. */
+/** Returns a promise for the next turn of the event loop if the caller has to yield, and otherwise undefined. */
 type OverdueTurn = () => Promise<void> | undefined
 
-/** As in `index.ts`. Without `drain`, the candidate does not care whether its machine is drained. */
+/** Implements `createElection` of `index.ts`. Without `drain`, the candidate ignores `mandate drain`. */
 export function createElection<G extends Guarantee = 'linearizable'>(
   options: ElectionOptions<G>,
   drain?: Drain,
@@ -64,7 +64,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #closing: Promise<void> | undefined
 
   constructor(settings: ElectionSettings, drain: Drain | undefined, overdueTurn: OverdueTurn) {
-    // Every call of `current()` listens, and a server may make one for each request.
+    // Every call of `current()` adds a listener, and a server may make one call per request.
     allowManyListeners(this.#closed.signal)
     this.settings = settings
     this.#overdueTurn = overdueTurn
@@ -213,7 +213,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     this.drain?.close()
   }
 
-  /** Keeps the error that ends it in `state`, because the process may live on without a candidate. */
+  /** Keeps the final error in `state`, because the process may carry on without a candidate. */
   async #leadUntilDone<T>(work: AnyWork<T>, options: LeadOptions): Promise<T | undefined> {
     const { signal, onError, drainMs = this.settings.leaseMs } = options
     this.#refuseUnlessIdle()
@@ -230,7 +230,10 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     }
   }
 
-  /** Runs `attempt` as the only campaign. If the same candidate is busy in another call, that is a skip, not an error. */
+  /**
+   * Runs `attempt` as the only campaign. If the same candidate is busy in another call, the attempt is skipped without
+   * an error.
+   */
   async #tryAlone<T>(
     signal: AbortSignal | undefined,
     attempt: (stop: AbortSignal) => Promise<T>,

@@ -1,9 +1,15 @@
 // `process` is not imported, because that would open its three streams, and make pipes non-blocking.
 
-/** The terminal and systemd signal all processes of a service, and npm passes the same signal on. */
+/**
+ * A signal may arrive twice, because the terminal and systemd signal every process of a service and npm also forwards
+ * it.
+ */
 export const REPEATED_WITHIN_MS = 50
 
-/** Calls `stop` at the first of these signals. A later one ends the process. `isRepeated`: an immediate repetition is ignored. */
+/**
+ * Calls `stop` on the first of these signals, and lets a later one end the process. With `isRepeated`, an immediate
+ * repetition is ignored.
+ */
 export function onFirstSignal(
   signals: readonly NodeJS.Signals[],
   stop: (signal: NodeJS.Signals) => void,
@@ -25,12 +31,12 @@ function ignoreBriefly(signal: NodeJS.Signals): void {
   setTimeout(() => process.off(signal, ignore), REPEATED_WITHIN_MS).unref()
 }
 
-/** Another copy of this package may have a placeholder, too. */
+/** Marks the placeholder listener, so that another copy of this package recognizes it. */
 const MARK = Symbol.for('mandate.placeholder')
 
 /**
- * The package `signal-exit` ends the process if it finds no listener but its own. So a placeholder stays until the next
- * signal. It leaves with the last other listener, because alone it would swallow that signal.
+ * The `signal-exit` package ends the process if it finds no listener but its own, so a placeholder stays until the next
+ * signal. It is removed with the last other listener, because on its own it would swallow that signal.
  */
 function stayListed(signal: NodeJS.Signals): void {
   const placeholder = Object.assign(() => undefined, { [MARK]: true })

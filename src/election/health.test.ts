@@ -79,27 +79,30 @@ describe('health checks', () => {
     [new Response(null, { status: 503 }), 1],
     [new Response(null), 0],
     [true, 0],
-  ])('advise that an answer which sounds like no is a success: %o', async (answer, count) => {
-    const advice: string[] = []
-    const { check } = healthSettings(
-      () => answer,
-      'health',
-      (text) => advice.push(text),
-    )
-    await check(new AbortController().signal)
-    expect(advice).toHaveLength(count)
-  })
+  ])(
+    'log advice about a result that looks like a failure but counts as a success: %o',
+    async (answer, count) => {
+      const advice: string[] = []
+      const { check } = healthSettings(
+        () => answer,
+        'health',
+        (text) => advice.push(text),
+      )
+      await check(new AbortController().signal)
+      expect(advice).toHaveLength(count)
+    },
+  )
 
   it.each([
     ['health.isHealthy', { isHealthy: true }],
     ['health.check', { isHealthy: () => true, check: () => undefined }],
-  ])('refuse a wrong %s beside a predicate', (option, given) => {
+  ])('refuse an invalid %s together with a predicate', (option, given) => {
     expect(() => healthSettings(given, 'health')).toThrow(
       expect.objectContaining({ details: expect.objectContaining({ option }) }),
     )
   })
 
-  it('the first check decides, then three failures in a row, then two successes', async () => {
+  it('go by the first result, and then need three failures or two successes in a row to change', async () => {
     const { clock, patient, reports, watch } = watched()
     watch.use()
     expect(watch.isHealthy).toBe(false)
@@ -177,7 +180,7 @@ describe('health checks', () => {
     expect(watch.isHealthy).toBe(false)
   })
 
-  it('start again after a break, in which an unhealthy candidate stays unhealthy', async () => {
+  it('resume after a pause, during which an unhealthy candidate stays unhealthy', async () => {
     const { clock, patient, watch } = watched()
     let stop = watch.use()
     await clock.advanceAsync(0)
@@ -198,7 +201,7 @@ describe('health checks', () => {
     expect(watch.isHealthy).toBe(true)
   })
 
-  it('that hung before a break are followed by the next one as soon as they end', async () => {
+  it('that hung before a pause are followed by the next check as soon as they end', async () => {
     const { clock, patient, watch } = watched()
     patient.takesMs = 70
     const stop = watch.use()

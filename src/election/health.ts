@@ -37,7 +37,7 @@ export type HealthSettings = {
 const DURATION_MAX_MS = 2 ** 31 - 1
 const COUNT_MAX = 1000
 
-/** With every default filled in. @throws INVALID_OPTIONS */
+/** Validates the options and fills in the defaults. @throws INVALID_OPTIONS */
 export function healthSettings(
   given: unknown,
   option: string,
@@ -74,7 +74,7 @@ export function healthSettings(
   }
 }
 
-/** Replaces the predicate by a check that throws. */
+/** Converts an `isHealthy` predicate into a check that throws. */
 function withCheck({ isHealthy, ...rest }: { isHealthy: unknown; check?: unknown }, option: string): object {
   if (typeof isHealthy !== 'function') throw invalidOption(`${option}.isHealthy`, isHealthy, 'a function')
   if (rest.check !== undefined)
@@ -86,7 +86,10 @@ function withCheck({ isHealthy, ...rest }: { isHealthy: unknown; check?: unknown
   return { ...rest, check }
 }
 
-/** Only a rejection fails, because a check such as `() => isClosed && fail()` returns false when all is well. */
+/**
+ * Logs advice if a check returns false. That cannot count as a failure, because a check such as `() => isClosed &&
+ * fail()` returns false when all is well.
+ */
 function advising(check: HealthCheck, advise: (advice: string) => void): HealthCheck {
   return async (signal) => {
     const answer: unknown = await check(signal)
@@ -103,13 +106,13 @@ function withoutAbsent(given: object): object {
 
 interface Run {
   readonly abort: AbortController
-  /** Whether its result is ignored, because it took too long or nothing uses it. */
+  /** Whether the result is ignored, because the check took too long or is no longer needed. */
   isIgnored: boolean
 }
 
 /**
- * Checks the health of one candidate while it campaigns or leads, one check at a time. After a break, a candidate that was
- * healthy needs one success, and one that was unhealthy needs `successes` of them.
+ * Checks the health of one candidate while it campaigns or leads, one check at a time. When checking resumes after a
+ * pause, a candidate that was healthy needs one success, and one that was unhealthy needs `successes` of them.
  */
 export class HealthWatch {
   readonly #settings: HealthSettings
@@ -118,7 +121,7 @@ export class HealthWatch {
   readonly #changed = new Set<() => void>()
   #users = 0
   #state: Hysteresis = unchecked
-  /** Whether a check has finished since the last break. */
+  /** Whether a check has finished since checking last resumed. */
   #fresh = false
   #hasJustFailed = false
   #cause: unknown
@@ -140,7 +143,7 @@ export class HealthWatch {
     return this.#cause
   }
 
-  /** Starts the checks. They stop when every caller has called the function that it got. */
+  /** Starts the checks. They stop once every caller has called the function that this returned. */
   use(): () => void {
     if (++this.#users === 1) this.#begin()
     let using = true
@@ -190,7 +193,7 @@ export class HealthWatch {
   #begin(): void {
     this.#fresh = false
     if (this.#state.is === 'up') this.#state = unchecked
-    // A check from before the break may still hang.
+    // A check from before the pause may still be hanging.
     if (this.#run === null) this.#check()
     else this.#wait()
   }
@@ -229,7 +232,7 @@ export class HealthWatch {
     this.#run = null
     if (this.#users === 0) return
     if (run.isIgnored) {
-      // The next check has a timer. After a break it starts at once.
+      // Normally a timer is already set for the next check. If checking has just resumed, it starts immediately.
       if (!this.#fresh) this.#next()
       return
     }

@@ -228,7 +228,7 @@ describe('lead()', () => {
     expect(enteredAfter.has(29)).toBe(true)
   })
 
-  it('retries, and reports that, while the arbiter cannot be reached', async () => {
+  it('reports and retries failures while the arbiter is unreachable', async () => {
     const { arbiter, election, clock, win } = scripted()
     const away = new MandateError('BACKEND_UNAVAILABLE', 'away', {})
     arbiter.failures.push(away, away, away)
@@ -321,7 +321,7 @@ describe('work that throws', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
-  it('ends lead() if the promise of onError gives stop', async () => {
+  it('ends lead() if onError resolves with stop', async () => {
     const { election, win } = scripted()
     const work = (): never => {
       throw new Error('a')
@@ -332,7 +332,7 @@ describe('work that throws', () => {
     await rejected
   })
 
-  it('logs a word of onError that is no verdict', async () => {
+  it('logs advice if onError returns a string that is not a verdict', async () => {
     const { election, clock, win, warnings } = scripted()
     const result = election.lead(({ token }) => (token === 2n ? 'done' : Promise.reject(new Error('a'))), {
       onError: () => 'STOP' as 'stop',
@@ -454,7 +454,7 @@ describe('the end of lead()', () => {
     expect(seen).toEqual(['a drains', 'a is done at 4000', 'b works at 4000'])
   })
 
-  it('with work that ignores its signal: releases after drainMs, and reports that (Cilium#42920)', async () => {
+  it('with work that ignores its signal: releases after drainMs, and reports the delay (Cilium#42920)', async () => {
     const cluster = testCluster()
     const controller = new AbortController()
     const process = cluster.process('a')
@@ -510,7 +510,7 @@ describe('the end of lead()', () => {
     expect(arbiter.sessions).toEqual(['open', 'close'])
   })
 
-  it('does not come by resign() in the work: lead() campaigns again', async () => {
+  it('is not caused by resign() in the work, after which lead() campaigns again', async () => {
     const { arbiter, election, clock, win } = scripted()
     const seen: string[] = []
     const result = election.lead(async (leadership) => {
@@ -560,7 +560,7 @@ describe('options of lead()', () => {
       [() => 1, { drainMs: -1 }],
       [() => 1, { drainMs: Number.NaN }],
       [() => 1, { drainMs: Number.POSITIVE_INFINITY }],
-      // In JavaScript null would count as 0, and the election be released while the work runs.
+      // In JavaScript null would count as 0, so the election would be released while the work is still running.
       [() => 1, { drainMs: null }],
       [() => 1, { drainMs: '5000' }],
       [() => 1, { drainMS: 5 }],
@@ -607,7 +607,7 @@ describe('crash and partition', () => {
   })
 })
 
-it('reports once that one session after the other ends before a win', async () => {
+it('reports once that sessions keep ending before a win', async () => {
   const { arbiter, election, clock } = scripted()
   void election.lead(() => 'done')
   for (let count = 0; count < 8; count++) {

@@ -14,13 +14,13 @@ import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
 const RETRY_MAX_MS = 30_000
-/** The longest delay while the arbiter cannot be reached. After an outage, a leader may be missing for this long. */
+/** The longest delay while the store is unreachable. After an outage, there may be no leader for this long. */
 const RECONNECT_MAX_MS = 4000
 
-/** An error that is the same as the last one is reported again only if the work ran for this long. */
+/** A repeated error is reported again only if the work has run for this long in between. */
 const SOUND_MS = 60_000
 
-/** The longest delay of a timer. */
+/** The longest delay that a timer supports. */
 const DRAIN_MAX_MS = 2 ** 31 - 1
 
 /** Runs while this candidate leads. Must stop when `leadership.signal` aborts. */
@@ -70,7 +70,7 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
   })
 }
 
-/** Campaigns and runs the work, again and again, until the work returns or `plan.stop` aborts. */
+/** Campaigns and runs the work, repeatedly, until the work returns or `plan.stop` aborts. */
 export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<T>): Promise<T | undefined> {
   const { env } = context.settings
   let failures = 0
@@ -126,7 +126,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   return undefined
 }
 
-/** Gives undefined without `onError`, or after `stop`. */
+/** Resolves with undefined if there is no `onError`, or if `stop` aborts first. */
 async function verdictOn<T>(
   error: unknown,
   attempt: number,
@@ -135,7 +135,7 @@ async function verdictOn<T>(
 ): Promise<Verdict | undefined> {
   const given = onError?.(error, attempt)
   const verdict = given instanceof Object ? await orAborted(Promise.resolve(given), stop) : given
-  // A function that only logs may return anything, but a word was meant as a verdict.
+  // A callback that only logs may return anything, but a string was probably meant as a verdict.
   if (typeof verdict === 'string' && !['retry', 'stop'].includes(verdict)) {
     settings.advise(`onError returned ${shown(verdict)}, so the work runs again: return 'stop' or 'retry'`)
   }
@@ -157,7 +157,10 @@ async function campaignOrReport(
   }
 }
 
-/** Work that returns a timer or a cron job has left it running, and it will run on every replica that has led. */
+/**
+ * Work that returns a timer or a cron job has left it running, so it would end up running on every replica that has
+ * led.
+ */
 function adviseOnResult(value: unknown, settings: ElectionSettings): void {
   const isTask = (each: unknown): boolean =>
     ['unref', 'stop', 'cancel', 'then'].some(

@@ -16,7 +16,9 @@ import { metadataOf } from './options.ts'
 import type { ElectionSettings } from './options.ts'
 import type { Dependent, LiveDeadline } from './session-deadline.ts'
 
-/** Not a private name, so that `signal` and `lost` can be read through a `Proxy`, and from an object that inherits it. */
+/**
+ * A symbol instead of a #private name, so that `signal` and `lost` can be read through a `Proxy` or a derived object.
+ */
 const notice = Symbol('notice')
 
 type HandOverResult = 'done' | 'refused' | 'unknown'
@@ -65,22 +67,22 @@ export interface Win {
   readonly settings: ElectionSettings
   readonly tokenScope: string
   readonly candidacy: Candidacy
-  /** All leaderships of a session may share one. */
+  /** The deadline may be shared by all leaderships of a session. */
   readonly deadline: LiveDeadline
-  /** Undefined: a handover request ends the leadership immediately. */
+  /** If this is undefined, a handover request ends the leadership immediately. */
   readonly onHandoverRequest: ((wish: HandoverRequest) => unknown) | undefined
 }
 
 /**
- * A leadership from the win to the release. Every end has the same order: `isValid()` turns false, the signal aborts, the work
- * stops, and then the store releases the election.
+ * A leadership from its win to its release. It always ends in the same order: `isValid()` turns false, the signal
+ * aborts, the work stops, and finally the store releases the election.
  */
 export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   readonly candidateId: string
   readonly electionName: string
   declare readonly signal: AbortSignal
   declare readonly lost: Promise<LossReason>
-  /** Properties of the object itself, so that `{ ...leadership }` has them. */
+  /** These are own properties, so that `{ ...leadership }` copies them. */
   static readonly #notices: PropertyDescriptorMap = {
     signal: {
       enumerable: true,
@@ -99,7 +101,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   #working: Promise<unknown> | undefined
   readonly [notice] = new LossNotice()
   #isHeld = true
-  /** The campaign has resolved with this leadership. Otherwise nobody is told of its end. */
+  /** Whether the campaign has resolved with this leadership. If not, its end is not published either. */
   #isElected = false
   #reason: LossReason | undefined
   /** Whether the store ended the leadership, so that there is nothing to release. */
@@ -131,12 +133,14 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#reason
   }
 
-  /** Whether a check has found the lease over. This reads no clock, and the signal may abort only later. */
+  /**
+   * Whether a check has already found the lease expired. This reads no clock, and the signal may not have aborted yet.
+   */
   get wasFoundExpired(): boolean {
     return this.#win.deadline.lapse !== undefined
   }
 
-  /** Whether the event loop stood still when the lease ended. */
+  /** Whether the event loop was blocked when the lease expired. */
   get wasStalled(): boolean {
     return this.#win.deadline.wasStalled
   }
@@ -178,7 +182,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
       throw new MandateError('INVALID_OPTIONS', message, { option: 'to', value: to })
     }
     if (!this.isValid()) {
-      // `isValid()` may have noticed the deadline only now. The signal aborts before the caller gets the answer.
+      // `isValid()` may only just have noticed the deadline, so abort the signal before the caller gets the result.
       this.expire()
       return 'refused'
     }
@@ -260,7 +264,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     if (this.#isElected) publish('mandate:lost', () => ({ ...this.#about(), reason: known }))
   }
 
-  /** The release waits for `drained`. Until then the lease is renewed. */
+  /** Makes the release wait for `drained`. The lease is still renewed until then. */
   drainFirst(drained: Promise<void> | undefined): void {
     this.#drained = drained
   }

@@ -17,7 +17,7 @@ async function leading(arbiter = new ScriptedArbiter()) {
   return { arbiter, election, candidacy, leadership, clock: arbiter.clock }
 }
 
-/** The observed events, in order, as a leadership ends. */
+/** Records the events that a leadership emits as it ends, in order. */
 function journal(leadership: Leadership): string[] {
   const seen: string[] = []
   leadership.signal.addEventListener('abort', () => seen.push(`abort, valid ${leadership.isValid()}`))
@@ -25,7 +25,7 @@ function journal(leadership: Leadership): string[] {
   return seen
 }
 
-it('has methods that work without the object', async () => {
+it('has bound methods', async () => {
   const { clock, leadership } = await leading()
   const { isValid, assertValid, remainingMs, resign } = leadership
   expect(isValid()).toBe(true)
@@ -37,14 +37,14 @@ it('has methods that work without the object', async () => {
   expect(() => assertValid()).toThrow('no longer leads')
 })
 
-it('has its signal also in copies and wrappers', async () => {
+it('keeps its signal in copies and wrappers', async () => {
   const { leadership } = await leading()
   const { signal } = leadership
   const wrapped = [{ ...leadership }, Object.create(leadership) as Leadership, new Proxy(leadership, {})]
   expect(wrapped.map((each) => each.signal === signal)).toEqual([true, true, true])
 })
 
-it('is what the election answers at once, for as long as it is valid', async () => {
+it('is returned by election.leadership for exactly as long as it is valid', async () => {
   const { clock, election, leadership } = await leading()
   expect([election.isLeader, election.leadership]).toEqual([true, leadership])
   // No timer has fired yet.
@@ -71,7 +71,7 @@ describe('the deadline', () => {
     expect(leadership.remainingMs()).toBe(0)
   })
 
-  it('moves with a renewal, and never back with one that was sent earlier', async () => {
+  it('advances with a renewal, and ignores one that was sent earlier', async () => {
     const { clock, candidacy, leadership } = await leading()
     const early = candidacy.renewal()
     clock.advance(400)
@@ -116,7 +116,7 @@ describe('the deadline', () => {
     expect(leadership.signal.aborted).toBe(true)
   })
 
-  it('has passed after any sleep of the machine, with the reason suspended', async () => {
+  it('has passed after any suspend of the machine, with the reason suspended', async () => {
     const { clock, leadership } = await leading()
     clock.suspend(200)
     expect(leadership.isValid()).toBe(false)
@@ -124,7 +124,7 @@ describe('the deadline', () => {
     expect(await leadership.lost).toBe('suspended')
   })
 
-  it('has passed for the next renewal after a sleep, if isValid() was not called', async () => {
+  it('is found expired by the first renewal after a suspend, even if isValid() was not called', async () => {
     const { clock, candidacy, leadership } = await leading()
     clock.suspend(200)
     candidacy.on.renewed(candidacy.renewal())
@@ -145,7 +145,7 @@ describe('the deadline', () => {
   })
 })
 
-describe('the order of an end', () => {
+describe('the order of events when a leadership ends', () => {
   it('by the backend: isValid(), then the signal, then lost', async () => {
     const { candidacy, leadership } = await leading()
     const seen = journal(leadership)
@@ -242,7 +242,7 @@ describe('resign()', () => {
     expect(await leadership.lost).toBe('resigned')
   })
 
-  it('resolves if the arbiter fails or does not answer, and reports that', async () => {
+  it('resolves and reports the failure if the arbiter fails or does not answer', async () => {
     for (const leaves of [
       () => Promise.resolve('unknown' as const),
       () => Promise.reject(new Error('broken')),

@@ -58,7 +58,7 @@ describe('a logger gets each win and each loss', () => {
   })
 })
 
-it.each(['throws', 'rejects'])('reports a logger that %s, and leads all the same', async (how) => {
+it.each(['throws', 'rejects'])('reports a logger that %s, and leads anyway', async (how) => {
   const cluster = testCluster()
   const process = cluster.process('a')
   const fail = (): unknown => {
@@ -92,7 +92,7 @@ describe('without a logger', () => {
     return spawn(process.execPath, args, { env: { ...process.env, NODE_ENV: 'production' } })
   }
 
-  it('stderr has the lines, also if the program exits at the loss', async () => {
+  it('the lines go to stderr, even if the program exits on the loss', async () => {
     const child = start()
     child.stdin.end()
     expect(await text(child.stderr)).toBe(
@@ -110,7 +110,7 @@ describe('without a logger', () => {
     expect(await once(child, 'exit')).toEqual([7, null])
   })
 
-  it('the stream that PM2 has replaced gets the lines', async () => {
+  it('the lines go to the stream that PM2 has substituted', async () => {
     const pm2 = 'process.stderr.write = (line) => process.stdout.write(line)'
     const args = ['--input-type=module', '--eval', `${pm2}; ${program('')}`]
     const child = spawn(process.execPath, args, { env: { exec_mode: 'cluster_mode' } })

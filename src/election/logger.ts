@@ -28,13 +28,13 @@ function writeLine(message: string): void {
     if (process.env['exec_mode'] === 'cluster_mode') console.error(`mandate: ${message}`)
     else writeSync(2, `mandate: ${message}\n`)
   } catch {
-    // The reader of stderr has gone, or is too slow. The leader goes on.
+    // The reader of stderr has gone or is too slow, which must not stop the leader.
   }
 }
 
 const stderrLogger: ElectionLogger = { info: writeLine, warn: writeLine }
 
-/** Null: nothing is logged. @throws INVALID_OPTIONS */
+/** Returns null if nothing should be logged. @throws INVALID_OPTIONS */
 export function loggerOf(given: unknown): ElectionLogger | null {
   if (given === undefined) return process.env['NODE_ENV'] === 'test' ? null : stderrLogger
   if (given === false) return null
@@ -82,7 +82,7 @@ export function logLeadership(
   })
 }
 
-/** Returns a function that logs advice about the use of an election, each text once. */
+/** Returns a function that logs each piece of advice about an election once. */
 export function adviser(
   logger: ElectionLogger | null,
   election: string,

@@ -7,7 +7,7 @@ export class LossNotice {
   readonly #late = new LateSignal()
   readonly #lost: Promise<LossReason>
   #resolve!: (reason: LossReason) => void
-  /** Aborts the signal in the async context of its first reader, who will have added the listeners. */
+  /** Aborts the signal in the async context of its first reader, which is the code that adds the listeners. */
   #abort: ((error: () => unknown) => void) | undefined
   #isWatched = false
   #isAnnounced = false
@@ -28,7 +28,7 @@ export class LossNotice {
     return this.#lost
   }
 
-  /** Whether a check has shown the loss, or the loss has reached a `signal` or `lost` that somebody has read. */
+  /** Whether a check has revealed the loss, or it was announced through a `signal` or `lost` that the work has read. */
   get wasNoticed(): boolean {
     return this.#wasSeen || (this.#isWatched && this.#isAnnounced)
   }
@@ -38,7 +38,7 @@ export class LossNotice {
     this.#isWatched = false
   }
 
-  /** A check such as `isValid()` has shown the loss. */
+  /** Records that a check such as `isValid()` has revealed the loss. */
   seen(): void {
     this.#wasSeen = true
   }

@@ -15,14 +15,14 @@ export class Mailbox<T> {
     else reader.resolve({ done: false, value })
   }
 
-  /** Drops the value that was not read. */
+  /** Ends the stream, and drops any unread value. */
   end(): void {
     this.#ended = true
     this.#value = undefined
     for (const reader of this.#readers.splice(0)) reader.resolve({ done: true, value: undefined })
   }
 
-  /** The next read gets the error, and later ones the end. */
+  /** The next read rejects with the error, and later reads see the end of the stream. */
   fail(error: unknown): void {
     if (this.#ended) return
     const reader = this.#readers.shift()

@@ -25,7 +25,7 @@ function scripted() {
 const leader = (token: bigint, metadata = {}) => ({ id: 'a', token, metadata })
 
 describe('observe()', () => {
-  it('opens nothing before the first read, gives the present state first, then changes', async () => {
+  it('opens nothing before the first read, and yields the current state and then changes', async () => {
     const { arbiter, election, begin } = scripted()
     election.observe()
     expect(arbiter.observers).toHaveLength(0)

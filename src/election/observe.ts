@@ -24,7 +24,7 @@ export type AnyState = ElectionState<Guarantee>
 export interface StateSource {
   readonly settings: ElectionSettings
   readonly retryRule: RetryRule
-  /** Gives the open observer, or opens one. */
+  /** Resolves with the open observer, or opens one. */
   observer(signal: AbortSignal): Promise<Observer>
   readonly closed: AbortSignal
 }
@@ -48,7 +48,7 @@ export async function currentState(source: StateSource, signal: AbortSignal | un
 
 function known(election: string, state: AnyState): AnyState {
   if (state.type !== 'unknown') return state
-  // A refusal shows that the arbiter can be reached.
+  // A refusal shows that the store is reachable, so it is not reported as an outage.
   if (isMandateError(state.cause) && !isTransient(state.cause)) throw state.cause
   const message = `the leader of election '${election}' cannot be read: ${messageOf(state.cause)}`
   throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause: state.cause })
@@ -87,7 +87,7 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
   led(record: LeaderRecord): void {
     const isAdvisory = this.#source.settings.backend.capabilities.guarantee === 'advisory'
     const newest = this.#newest
-    // Backends promise that tokens do not go back, but some may be wrong.
+    // Backends promise that tokens never decrease, but a faulty one must not confuse the observer.
     if (newest !== undefined && record.token < newest.token && !isAdvisory) return
     this.#newest = record
     const isKnown = this.#last?.type === 'led' && newest?.token === record.token
@@ -101,13 +101,13 @@ class StateStream implements AsyncIterator<AnyState, undefined>, ObserveEvents {
   }
 
   unknown(cause: unknown): void {
-    // The store may come back without its data, or with an older backup, and count from there.
+    // The store may come back empty or restored from a backup, so lower tokens are accepted after an outage.
     this.#newest = undefined
     const last = this.#last
     const kind = lastingCause(cause)
     if (last?.type !== 'unknown')
       this.#put({ type: 'unknown', since: this.#source.settings.backend.env.clock.wallMs(), cause })
-    // The outage is not the cause any more.
+    // The outage has turned into a lasting failure, so update the cause.
     else if (kind !== undefined && kind !== lastingCause(last.cause)) this.#put({ ...last, cause })
   }
 

@@ -84,7 +84,7 @@ describe('createElection() refuses', () => {
   })
 })
 
-describe('createElection() takes', () => {
+describe('createElection() accepts', () => {
   it('a name of exactly 253 bytes, and a slash if the backend supports it', () => {
     const name = `team/${'n'.repeat(248)}`
     expect(createElection({ ...valid, name }).name).toBe(name)

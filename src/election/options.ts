@@ -80,14 +80,14 @@ export interface ElectionSettings {
   readonly priority: number
   readonly metadata: Metadata
   readonly health: HealthSettings | null
-  /** Null: nothing is logged. */
+  /** Null if nothing should be logged. */
   readonly logger: ElectionLogger | null
   /** The backend's environment. It reports failures to `logger` if the user has passed one. */
   readonly env: BackendEnv
   readonly releaseOnExit: boolean
   /** Logs a likely mistake, once. */
   readonly advise: (advice: string) => void
-  /** Lets an election with another lease have the default id. */
+  /** Frees the default id for an election with another lease. */
   readonly releaseId: () => void
 }
 
@@ -156,7 +156,7 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   }
 }
 
-/** A checked copy, so that later changes to the caller's object have no effect. */
+/** Returns a validated copy, so that later changes to the caller's object have no effect. */
 export function metadataOf(
   given: unknown,
   capabilities: BackendCapabilities<Guarantee>,
@@ -168,7 +168,7 @@ export function metadataOf(
   return Object.freeze(Object.fromEntries(Object.entries(metadata)))
 }
 
-/** Refuses unknown keys, because a misspelt option would silently have its default. */
+/** Refuses unknown keys, because a misspelt option would silently keep its default. */
 export function checkKeys(options: unknown, known: readonly string[], prefix: string): void {
   if (typeof options !== 'object' || options === null) {
     throw invalidOption(
@@ -180,13 +180,13 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
   for (const key of Object.keys(options)) if (!known.includes(key)) throw unknownOption(key, known, prefix)
 }
 
-/** The signal of a call whose options may have only the `known` keys. */
+/** Returns the signal from a call's options, which may have only the `known` keys. */
 export function signalOf(options: object, known: readonly string[] = ['signal']): AbortSignal | undefined {
   if (!isSignal(options)) checkKeys(options, known, '')
   return signalIn(options)
 }
 
-/** As `signalOf`, but only warns of unknown keys, because programs share one options object between these calls. */
+/** Like `signalOf`, but only warns of unknown keys, because programs share one options object between these calls. */
 export function lenientSignalOf(
   options: object,
   { advise }: ElectionSettings,
@@ -205,6 +205,6 @@ export function checkCallback(option: string, value: unknown): void {
 function checkBackend(backend: unknown): void {
   const isOne =
     typeof backend === 'object' && backend !== null && 'capabilities' in backend && 'share' in backend
-  // The URL of a database, or its pool, would show a password.
+  // The value is not shown, because it may be a database URL or a pool, which contains a password.
   if (!isOne) throw invalidOption('backend', NOT_SHOWN, 'what raft(), memory() or another backend returned')
 }

@@ -36,7 +36,7 @@ function keep(session: Session): () => void {
 }
 
 function releaseAll(): void {
-  // The abort kills the children that were spawned with the signal.
+  // Aborting also kills any child processes that were spawned with the signal.
   for (const leadership of held.keys()) withoutChangingTheExit(() => leadership.end('resigned'))
   for (const session of new Set(held.values()))
     if ((kept.get(session) ?? 0) === 0) withoutChangingTheExit(() => session.releaseAtExit?.())
@@ -53,7 +53,7 @@ function withoutChangingTheExit(action: () => void): void {
   try {
     action()
   } catch {
-    // The lease still frees the elections.
+    // If the release fails, the elections become free when the lease expires.
   } finally {
     Object.assign(process, { exit, exitCode })
   }

@@ -70,7 +70,7 @@ describe('after a backend has worked', () => {
     ).rejects.toBe(invalid)
   })
 
-  it('an observer shows a refusal as unknown, and recovers', async () => {
+  it('an observer yields a refusal as unknown, and recovers', async () => {
     const { arbiter, clock, election } = await standby()
     arbiter.failures.push(refused)
     const states = election.observe()[Symbol.asyncIterator]()

@@ -96,7 +96,7 @@ async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Prom
     const value = await work(leadership)
     return { is: 'value', value, hasNoticed: notice.wasNoticed }
   } catch (error) {
-    // A guard that refuses the token tells the work of the loss, too.
+    // The work may also have learned of the loss from a guard that refused its token.
     return { is: 'error', error, hasNoticed: notice.wasNoticed || isMandateError(error, 'LEADERSHIP_LOST') }
   }
 }

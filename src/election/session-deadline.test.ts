@@ -24,7 +24,7 @@ async function leadingMany(count: number) {
 }
 
 describe('a session with onRenewed', () => {
-  it('reads the clock as often for one leadership as for three hundred, and has one timer', async () => {
+  it('uses one timer, and reads the clock no more often for three hundred leaderships than for one', async () => {
     const readings: number[] = []
     for (const count of [1, 300]) {
       const { arbiter, clock, renewAll } = await leadingMany(count)
@@ -57,7 +57,7 @@ describe('a session with onRenewed', () => {
     expect(leaderships.map((each) => each.remainingMs())).toEqual([VALID_MS, VALID_MS, VALID_MS])
   })
 
-  it('ends the leadership of a machine that slept soon after it wakes, not a lease later', async () => {
+  it('ends a leadership soon after the machine resumes from a suspend, not a lease later', async () => {
     const { clock, leaderships } = await leadingMany(1)
     await clock.suspendAsync(VALID_MS + 100)
     await clock.advanceAsync(200)
@@ -104,7 +104,7 @@ describe('a session with onRenewed', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
-  it('ends all leaderships after a sleep of the machine', async () => {
+  it('ends all leaderships after a suspend of the machine', async () => {
     const { clock, leaderships, renewAll } = await leadingMany(2)
     clock.suspend(200)
     renewAll()

@@ -5,22 +5,24 @@ import { holderValidityMs, includesJump } from '../lease/deadline.ts'
 import { hasSubscribers } from '../observability/channels.ts'
 import type { Clock, Instant } from '../seams/clock.ts'
 
-/** After the machine slept, a signal aborts at most this part of a lease late. */
+/** After a suspend, a signal aborts within 1/CHECKS_PER_LEASE of a lease. */
 const CHECKS_PER_LEASE = 8
-/** A timer that is later than this, or than a quarter of a short lease, was held up. */
+/**
+ * The event loop counts as stalled if a timer is late by more than this, or by more than a quarter of a short lease.
+ */
 const STALL_MS = 250
 
 /** A leadership that ends with its deadline. */
 export interface Dependent {
-  /** Called once, after the deadline. Removes this leadership from it. */
+  /** Called once when the deadline has passed. It must remove this leadership from the deadline. */
   expire(): void
   /** Called if `mandate:renewed` has subscribers. */
   renewed(): void
 }
 
 /**
- * The deadline of one leadership, or of all leaderships of a session. So a renewal costs the same whether the session leads one
- * election or ten thousand.
+ * The deadline of one leadership, or of all leaderships of a session. Sharing it makes a renewal cost the same whether
+ * the session leads one election or ten thousand.
  */
 export class LiveDeadline implements Deadline {
   readonly #clock: Clock
@@ -29,7 +31,7 @@ export class LiveDeadline implements Deadline {
   readonly #dependents = new Set<Dependent>()
   #sentAt: Instant
   #validMs: number
-  /** Turns false when the deadline has passed, and stays false: a late renewal does not change it. */
+  /** Turns false when the deadline has passed, and stays false even if a late renewal arrives. */
   #holds = true
   #lapse: 'expired' | 'suspended' | undefined
   #wasStalled = false
@@ -51,7 +53,7 @@ export class LiveDeadline implements Deadline {
     return this.#lapse
   }
 
-  /** Whether the event loop stood still when the deadline passed. */
+  /** Whether the event loop was blocked when the deadline passed. */
   get wasStalled(): boolean {
     return this.#wasStalled
   }

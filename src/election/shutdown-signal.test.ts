@@ -18,7 +18,7 @@ afterEach(() => {
 })
 
 describe('shutdownSignal()', () => {
-  it.each(SIGNALS)('aborts on the first %s, and catches only its repetition by npm', async (name) => {
+  it.each(SIGNALS)("aborts on the first %s, and swallows only npm's repetition of it", async (name) => {
     alone()
     vi.stubEnv('npm_lifecycle_event', 'start')
     const signal = shutdownSignal()
@@ -30,7 +30,7 @@ describe('shutdownSignal()', () => {
     await expect.poll(() => process.listenerCount(name), { timeout: 30_000 }).toBe(0)
   })
 
-  it('leaves only the second signal to a listener that acts when it is alone, like signal-exit', () => {
+  it('lets a listener that acts when it is alone, like signal-exit, act only on the second signal', () => {
     alone()
     vi.stubEnv('npm_lifecycle_event', undefined)
     shutdownSignal()
@@ -41,7 +41,7 @@ describe('shutdownSignal()', () => {
     expect(counts).toEqual([2, 1])
   })
 
-  it('catches no signal that another listener raises again after it has removed itself', () => {
+  it('does not swallow a signal that another listener re-raises after removing itself', () => {
     alone()
     vi.stubEnv('npm_lifecycle_event', undefined)
     shutdownSignal()
@@ -52,7 +52,7 @@ describe('shutdownSignal()', () => {
     expect(count).toBe(0)
   })
 
-  it('catches no second signal outside of npm', () => {
+  it('does not swallow a second signal outside of npm', () => {
     alone()
     vi.stubEnv('npm_lifecycle_event', undefined)
     shutdownSignal()

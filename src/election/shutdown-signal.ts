@@ -11,7 +11,8 @@ export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
   // Every election of the process may listen.
   allowManyListeners(controller.signal)
-  // npm, `node --watch` and `mandate run` pass a signal on. Without them, a program may raise it again to end itself.
+  // npm, `node --watch` and `mandate run` forward signals, so those arrive twice. Elsewhere a repetition is not
+  // ignored, because a program may re-raise the signal to end itself.
   const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(
     (name) => name in process.env,
   )

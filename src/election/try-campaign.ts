@@ -25,7 +25,7 @@ export interface Skipped {
 
 type Attempted = { readonly won: true; readonly leadership: HeldLeadershipBase } | Skipped
 
-/** The attempts of this process that are still open, by candidate and election. Each resolves with the leader. */
+/** This process's pending attempts, by candidate and election. Each resolves with the leader. */
 const undecided = new WeakMap<Backend<Guarantee>, Map<string, Promise<AnyLeader | undefined>>>()
 
 const keyOf = ({ candidateId, name }: ElectionSettings): string => `${candidateId}\n${name}`
@@ -116,15 +116,17 @@ class Attempt implements SingleAttempt {
     this.#session = session
   }
 
-  /** Observes only now, so that a vacant election costs no read, and the state is no older than the candidacy. */
+  /**
+   * Starts observing only now, so that a vacant election costs no read and the state is no older than the candidacy.
+   */
   waiting(): void {
     const { name, candidateId, backend } = this.#context.settings
-    // Such a store names a dead leader forever, so only its `rivalIsAlive` counts.
+    // Such a store keeps listing a dead leader, so only its `rivalIsAlive` event can be trusted.
     if (backend.capabilities.expiry === 'observed' || this.#over.signal.aborted) return
     this.#observation ??= this.#session?.observe(name, {
       led: (record) => {
         this.#unreadable = undefined
-        // Its own id means that the win is on its way.
+        // If the record names this candidate, its win is about to arrive.
         if (record.id !== candidateId) this.rivalIsAlive(record)
       },
       vacant: () => (this.#unreadable = undefined),

@@ -1,6 +1,6 @@
 /** The planner's decisions, as pure functions. */
 
-/** Loads may differ by this share of the mean, or by one key, before anything moves. */
+/** Loads may differ by this fraction of the mean, or by one key, before anything moves. */
 const TOLERANCE = 0.1
 /** A replica that keeps restarting delays the others by at most this many times `settleMs`. */
 const SETTLE_PERIODS_MAX = 3
@@ -43,8 +43,8 @@ export function assignSlots(situation: Situation): number[] {
 }
 
 /**
- * Returns the seats that take part in rebalancing, given how long each replica has been there. Waiting until arrivals have
- * stopped lets the new replicas of a deploy inherit the slots of the old ones, so that each key moves only once.
+ * Returns the seats that take part in rebalancing, given how long each replica has been present. Waiting until arrivals
+ * have stopped lets the new replicas of a deploy inherit the old ones' slots, so that each key moves only once.
  */
 export function settledSeats(agesMs: ReadonlyMap<number, number>, settleMs: number): number[] {
   const isQuiet = Math.min(...agesMs.values()) >= settleMs
@@ -72,7 +72,7 @@ function rebalance(shares: readonly Share[]): void {
   const isUneven = (): boolean =>
     Math.max(...shares.map(({ load }) => load)) - lightest(shares).load > tolerance
   if (!isUneven()) return
-  // Shares that were short are filled up completely, so that a few more keys do not cause the next move.
+  // Underloaded shares are filled up completely, so that a few more keys do not trigger another move.
   const short = shares.filter(({ load }) => load < mean)
   while (isUneven() || short.includes(lightest(shares))) {
     // Each move lowers the sum of the squared loads, so the loop ends.

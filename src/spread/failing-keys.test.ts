@@ -48,7 +48,7 @@ describe('a replica on which all keys fail', () => {
     return replicas
   }
 
-  it('steps aside, says why, and tries again ever more rarely', async () => {
+  it('steps aside, logs why, and retries at growing intervals', async () => {
     const [broken] = await startBroken()
     await untilAside(broken, 25_000)
     await world.cluster.until(() => world.loads().join() === '0,12', 100)
@@ -165,7 +165,7 @@ describe('the report on a seat', () => {
 })
 
 describe('one outage', () => {
-  it('is a few errors and a count in the log, while a listener gets every failure', async () => {
+  it('logs a few errors and a count, while a listener gets every failure', async () => {
     world.keys = tenants(40)
     const failures: BackgroundFailure[] = []
     const warnings: string[] = []

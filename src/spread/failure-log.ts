@@ -5,7 +5,7 @@ import type { ReplicaContext } from './context.ts'
 const PERIOD_MS = 60_000
 /** The most failures that are logged in one period, whatever their messages. */
 const SHOWN_MAX = 3
-/** The first count comes soon, so that the size of an outage shows beside its first errors. */
+/** The first count is logged soon, so that the size of an outage appears next to its first errors. */
 const FIRST_COUNT_MS = 3000
 
 /** Reports every failure of a key, but keeps the log of an outage to a few errors and a count. */

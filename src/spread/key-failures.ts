@@ -4,7 +4,7 @@ import { EXAMPLES_MAX } from './seat-report.ts'
 import type { KeyFailure } from './seat-report.ts'
 import { slotOf } from './slots.ts'
 
-/** A key keeps failing after this many failures in a row. Fewer are normal for a connection that is reopened. */
+/** A key counts as failing after this many failures in a row. Fewer are normal while a connection is being reopened. */
 const FAILURES_MIN = 3
 /** An attempt has recovered once it has run for this long, and for twice as long as the attempt that failed. */
 const RECOVERED_MIN_MS = 10_000
@@ -27,13 +27,13 @@ export interface FailureSummary {
   readonly failingKeys: number
   readonly examples: readonly KeyFailure[]
   /**
-   * If all keys keep failing, and in more than one slot, the monotonic time since which each of them has failed again.
-   * A single slot says nothing about the replica, because one bad key may be all that it has.
+   * Set if all keys keep failing and they span more than one slot: the monotonic time since which each has failed at
+   * least once more. A single slot says nothing about the replica, because it may hold just one bad key.
    */
   readonly allFailedSinceMs: number | undefined
 }
 
-/** Tells the keys of this replica that keep failing from those that run. */
+/** Tracks which of this replica's keys keep failing, and which are running. */
 export class KeyFailures {
   readonly #clock: Clock
   readonly #held = new Set<string>()

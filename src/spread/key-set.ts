@@ -5,7 +5,7 @@ import { SLOT_COUNT, slotOf } from './slots.ts'
 export const KEYS_MAX = 100_000
 const KEY_LENGTH_MAX = 1024
 
-/** A checked copy of the keys of a spread, grouped by slot. */
+/** A validated copy of a spread's keys, grouped by slot. */
 export class KeySet {
   readonly #all = new Set<string>()
   readonly #bySlot = Array.from({ length: SLOT_COUNT }, (): string[] => [])

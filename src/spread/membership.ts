@@ -27,7 +27,7 @@ export interface MembershipEvents {
   left(reason: LossReason): void
 }
 
-/** Keeps this replica on a seat while it is healthy and not drained, and offers it as the planner meanwhile. */
+/** Keeps this replica on a seat while it is healthy and not drained, and meanwhile campaigns to be the planner. */
 export class Membership {
   seat: number | undefined
   readonly #context: ReplicaContext
@@ -105,7 +105,10 @@ export class Membership {
     await this.#planning.lead((leadership) => publishPlans(this.#context, own, leadership), { signal })
   }
 
-  /** The planner watches only a few seats above those it knows. If it overlooks this one, a lower seat must be free. */
+  /**
+   * The planner watches only a few seats above those that it knows. If it overlooks this seat, a lower one must be
+   * free, so the replica moves there.
+   */
   async #moveIfOverlooked(seat: number, { signal, resign }: Leadership): Promise<void> {
     const { env, settings } = this.#context
     for (let misses = 0; misses < 2;) {

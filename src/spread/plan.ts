@@ -21,7 +21,10 @@ export interface Plan {
   readonly owners: readonly number[]
   /** The number of keys in each slot, for tools that do not know the keys. */
   readonly weights: readonly number[]
-  /** Whether the keys of some replica run, so that failures are not everywhere. A planner of 0.3.0 never says so. */
+  /**
+   * Whether some replica's keys are running, which shows that failures are not universal. A 0.3.0 planner never sets
+   * it.
+   */
   readonly isAnyRunning?: true
 }
 

@@ -47,7 +47,7 @@ export async function publishPlans(
   }
 }
 
-/** Returns undefined if it is too early to say who is there. */
+/** Returns undefined if it is too early to tell which replicas are present. */
 function nextPlan(
   context: ReplicaContext,
   own: PlannerSeat,

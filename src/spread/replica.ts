@@ -122,7 +122,7 @@ export class Replica implements ReplicaContext {
   }
 
   async #join(signal: AbortSignal): Promise<void> {
-    // A replica that does not know the keys would be given slots, and leave them unled.
+    // A replica that joined without knowing the keys would be assigned slots and leave them without a leader.
     if (!this.#hasKeys) this.log('info', 'waits for setKeys() before it joins')
     await orAborted(this.#keysGiven.promise, signal)
     await this.#membership.run(signal)

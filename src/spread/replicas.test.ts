@@ -159,7 +159,7 @@ describe('the replicas of a spread', () => {
     expect(spread.state).toMatchObject({ isJoined: true, ledKeys: 12 })
   })
 
-  it('replace a dead replica on a store that goes on naming it', async () => {
+  it('replace a dead replica on a store that keeps listing it', async () => {
     const texts = new Map<string, string>()
     const dead = new Set<string>()
     const storeOf = (id: string): RecordStore => ({

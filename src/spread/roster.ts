@@ -44,8 +44,8 @@ export class Roster {
   }
 
   /**
-   * The seats that can take slots, with how long each has been ready to, in ms. Replicas that have stepped aside count only
-   * if no others are left. Undefined until every watched seat has been read.
+   * Maps each seat that can take slots to how long it has been available, in ms. Replicas that have stepped aside count
+   * only if no others are left. Returns undefined until every watched seat has been read.
    */
   agesMs(): ReadonlyMap<number, number> | undefined {
     if (this.#answered.size < this.#watchedCount || !this.#members.has(this.#ownSeat)) return undefined
@@ -98,8 +98,9 @@ export class Roster {
   }
 
   /**
-   * Campaigns behind the replica on `seat`, and releases the seat on winning it. Kubernetes and record stores show a dead
-   * leader until somebody replaces it, and elsewhere a candidate may learn of an expiry sooner than an observer.
+   * Campaigns behind the replica on `seat`, and releases the seat on winning it. This detects a dead replica:
+   * Kubernetes and record stores keep listing it until somebody replaces it, and elsewhere a candidate may learn of an
+   * expiry sooner than an observer.
    */
   async #clearWhenDead(seat: number, signal: AbortSignal): Promise<void> {
     const { settings, env } = this.#context

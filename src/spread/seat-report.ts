@@ -13,7 +13,7 @@ export interface KeyFailure {
   readonly error: string
 }
 
-/** A replica of 0.3.0 says nothing, so it has no failing keys, and is no proof that keys can run either. */
+/** A replica of 0.3.0 sends no report, so it has no failing keys, but does not show that keys can run either. */
 export interface SeatReport {
   /** Whether at least half of its keys run without failures. */
   readonly isRunning: boolean
@@ -21,7 +21,10 @@ export interface SeatReport {
   readonly failingKeys: number
   /** Some of those keys, or of the keys that made it step aside. */
   readonly examples: readonly KeyFailure[]
-  /** `away`: it has stepped aside, and wants no slots. `retrying`: it is back, but its keys have yet to run. */
+  /**
+   * `away` means that it has stepped aside and wants no slots, and `retrying` that it is back but its keys have yet to
+   * run.
+   */
   readonly aside: 'away' | 'retrying' | null
 }
 

@@ -14,7 +14,7 @@ import type { KeyFailure, SeatReport } from './seat-report.ts'
 const REVIEW_MS = 2000
 /** An outage reaches the replicas one by one, so the first to notice it has to wait for the others. */
 const SUSPICION_MS = 15_000
-/** Each return costs a share of the keys some failed attempts, so the returns become rare. */
+/** The time away grows, because each return makes some keys fail again. */
 const AWAY_FIRST_MS = 120_000
 const AWAY_MAX_MS = 3_600_000
 
@@ -48,7 +48,7 @@ export class SelfCheck {
     while (!signal.aborted) {
       const metadata = encodeSeat(this.#review(seat))
       if (JSON.stringify(metadata) !== published) {
-        // The keys run without a report, and a seat that the store refuses ends by itself.
+        // A failure is ignored: the keys can run without a report, and a seat that the store refuses ends by itself.
         const answer = await proclaim(metadata, { signal }).catch(() => 'unknown')
         published = answer === 'done' ? JSON.stringify(metadata) : undefined
       }
@@ -63,7 +63,7 @@ export class SelfCheck {
     else this.#forgiveIfRecovered(summary)
     const { isRunning, failingKeys, examples } = summary
     if (this.#absence === undefined) return { isRunning, failingKeys, examples, aside: null }
-    // A replica under suspicion is no proof for another one that its keys could run elsewhere.
+    // A replica under suspicion must not count as evidence that another replica's keys could run elsewhere.
     return {
       isRunning: false,
       failingKeys,
@@ -94,7 +94,7 @@ export class SelfCheck {
     this.#context.log('warn', `steps aside for ${roughDuration(awayMs)}, because ${why}`)
   }
 
-  /** The planner falls back on the replicas that are away when no others are left. */
+  /** Ends the absence early if the planner has fallen back on this replica because no others are left. */
   #returnIfNeeded(seat: number): void {
     const { env, plan } = this.#context
     if (this.#absence !== undefined && plan?.seats.includes(seat) === true && plan.isAnyRunning !== true)

@@ -6,7 +6,7 @@ import type { KeyRunner } from './key-runner.ts'
 import { TaskSet } from './task-set.ts'
 import type { Stop } from './task-set.ts'
 
-/** Each key limits its own drain, so the slot needs no limit. This is the longest delay of a timer. */
+/** Each key has its own drain limit, so the slot needs none. This is the longest delay that a timer supports. */
 const UNLIMITED_MS = 2 ** 31 - 1
 
 /** Campaigns for the slots of this replica, and runs the keys of those that it wins. All safety comes from these elections. */
@@ -70,8 +70,8 @@ export class SlotRunner {
   }
 
   /**
-   * Slots start and are given up one per turn of the event loop, because thousands of keys at once could block it for longer
-   * than the lease. A slot that is lost does not wait for a turn.
+   * Only one slot starts or stops per turn of the event loop, because thousands of keys at once could block it for
+   * longer than the lease. A slot that is lost does not wait for its turn.
    */
   #nextTurn(): Promise<void> {
     const { clock } = this.#context.env

@@ -34,7 +34,7 @@ describe('the stored format of a spread', () => {
     expect(metadata).toEqual({ seats: '0,2', owners: '2,0', weights: '5,6' })
   })
 
-  it("writes a replica's report beside its role, and reads the seat of 0.3.0 as silence", () => {
+  it("writes a replica's report beside its role, and reads a 0.3.0 seat as having no report", () => {
     const examples = [{ key: 'acme', error: 'revoked' }]
     const report = { isRunning: true, failingKeys: 7, examples, aside: 'away' } as const
     const metadata = {
