@@ -34,10 +34,14 @@ function withCroner(ask) {
 }
 
 function started(job, tick) {
-  process.send({ job, tick, lateMs: Date.now() - tick })
+  process.send({ job, tick, replica: process.pid, lateMs: Date.now() - tick })
 }
 
 const register = contenders[contender]()
-process.on('message', ({ jobs, expression }) => register(jobs, expression))
+process.on('message', (message) => {
+  if (message !== 'cpu') return register(message.jobs, message.expression)
+  const { user, system } = process.cpuUsage()
+  return process.send({ cpuMs: (user + system) / 1000 })
+})
 process.on('disconnect', () => process.exit())
 process.send('ready')

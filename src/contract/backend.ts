@@ -112,6 +112,8 @@ export type LossReason =
 
 /** A short string stored with each election. It survives leader changes, and the exit of every process. */
 export interface Memo {
+  /** True if the driver ends each call within seconds by itself. Otherwise calls get a time limit of 5 s. @default false */
+  readonly hasTimeLimits?: boolean
   /** Resolves with null if there is no memo. */
   read(election: string, o: { readonly signal: AbortSignal }): Promise<string | null>
   /**

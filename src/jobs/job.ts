@@ -87,7 +87,7 @@ export class Job {
     if (isAsked || this.closing.aborted) return Promise.resolve(undefined)
     const request = new RunRequest(plan, this.parts.settings)
     this.#tick.add(request)
-    if (!request.settled.aborted) this.wantTurn()
+    if (!request.isSettled) this.wantTurn()
     return request.result
   }
 
@@ -226,10 +226,10 @@ export class Job {
   /** Whether `request` can still begin under this leadership, once no `createSchedule` can run its tick. */
   async #claim(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<boolean> {
     try {
-      const isFree = await this.parts.oldSchedule.claim(record, request.tick, request.settled)
-      return isFree && !request.settled.aborted && leadership.isValid()
+      const isFree = await this.parts.oldSchedule.claim(record, request.tick, request)
+      return isFree && !request.isSettled && leadership.isValid()
     } catch (error) {
-      if (request.settled.aborted) return false
+      if (request.isSettled) return false
       throw error
     }
   }

@@ -5,6 +5,7 @@
  * that election and enters its tick there. So it defers to a schedule's leader, and the next such leader sees the tick.
  */
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
+import type { Cancellable } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
 import { formatDuration } from '../input/duration.ts'
 import { AHEAD_MAX_MS, readTicks, writeTicks, type Begun } from '../schedule/ticks.ts'
@@ -69,11 +70,11 @@ export class OldSchedule {
   }
 
   /** Resolves when no schedule can begin `tick` any more. The result is false if one already has. */
-  async claim(record: StoredJob, tick: number, signal: AbortSignal): Promise<boolean> {
-    if (record.tick === null) await this.#awaitFirstTick(signal)
+  async claim(record: StoredJob, tick: number, o: Cancellable): Promise<boolean> {
+    if (record.tick === null) await this.#awaitFirstTick(o)
     if (this.#seen === undefined) return true
     if (this.#clock.wallMs() > (this.#seen.takenOverAt ?? Infinity) + ROLLBACK_MS) return true
-    this.#see(await this.#memo.update({ job: record.job, tick }, signal))
+    this.#see(await this.#memo.update({ job: record.job, tick }, o.signal))
     return tick > (this.#begunIn(this.#seen, record.job) ?? -Infinity)
   }
 
@@ -82,12 +83,12 @@ export class OldSchedule {
   }
 
   /** A leader without a memo is a schedule before its first tick, or an unrelated election. Only waiting tells which. */
-  async #awaitFirstTick(signal: AbortSignal): Promise<void> {
+  async #awaitFirstTick(o: Cancellable): Promise<void> {
     while (this.#seen === undefined && this.#clock.monotonicMs() < (this.#waitUntilMs ?? Infinity)) {
       if (!(await this.#hasLeader())) return this.refresh()
       if (this.#waitUntilMs === undefined) this.#explainWait()
       this.#waitUntilMs ??= this.#clock.monotonicMs() + FIRST_TICK_MS
-      await pause(this.#clock, LOOK_MS, signal)
+      await pause(this.#clock, LOOK_MS, o.signal)
       await this.refresh()
     }
   }

@@ -1,4 +1,6 @@
 import type { Leadership } from '../election/leadership.ts'
+import type { Timer } from '../seams/clock.ts'
+import { LateSignal } from '../seams/late-signal.ts'
 import { deferred } from '../waiting/deferred.ts'
 import type { JobSettings } from './options.ts'
 import { hasBegun, mayBegin } from './run-rules.ts'
@@ -33,9 +35,12 @@ export class RunRequest {
   readonly falseStarts = new Set<string | null>()
   /** The latest attempt on this replica. */
   attempt: Promise<unknown> | undefined
+  /** The timer for the next read of the record, which `settle()` cancels. */
+  look: Timer | undefined
+  #isSettled = false
   readonly #settings: JobSettings
   readonly #result = deferred<unknown>()
-  readonly #settled = new AbortController()
+  readonly #settled = new LateSignal()
 
   constructor(plan: RunPlan, settings: JobSettings) {
     this.plan = plan
@@ -51,7 +56,12 @@ export class RunRequest {
     return this.#result.promise
   }
 
-  get settled(): AbortSignal {
+  get isSettled(): boolean {
+    return this.#isSettled
+  }
+
+  /** Aborts when the request is settled. */
+  get signal(): AbortSignal {
     return this.#settled.signal
   }
 
@@ -89,9 +99,11 @@ export class RunRequest {
   }
 
   settle(): void {
+    if (this.#isSettled) return
+    this.#isSettled = true
+    this.look?.cancel()
     this.#result.resolve(this.attempt)
-    // A reason saves the stack trace of the default one.
-    this.#settled.abort('settled')
+    this.#settled.abort(() => 'settled')
   }
 
   fail(error: unknown): void {

@@ -1,6 +1,5 @@
 import type { Clock } from '../seams/clock.ts'
 import { exponentialMs } from '../waiting/back-off.ts'
-import { pauseAtMost } from '../waiting/pause.ts'
 import type { MissReason } from './reports.ts'
 import type { RunRequest } from './run-request.ts'
 import type { StoredJob } from './stored-job.ts'
@@ -36,7 +35,7 @@ export class WaitingTick {
 
   add(request: RunRequest): void {
     this.putBack(request)
-    void this.#watch(request)
+    this.#watch(request)
   }
 
   take(): RunRequest | undefined {
@@ -69,17 +68,22 @@ export class WaitingTick {
   }
 
   /** The winner keeps the election for its whole run, so the others learn of the start from the record. */
-  async #watch(request: RunRequest): Promise<void> {
+  #watch(request: RunRequest, look = 1): void {
+    if (request.isSettled) return
     const { clock } = this.#host
-    for (let look = 1; !request.settled.aborted; look++) {
-      const leftMs = Math.ceil(request.plan.deadline - clock.wallMs())
-      const pauseMs = exponentialMs(look, LOOK_FIRST_MS, LOOK_MAX_MS)
-      await pauseAtMost(clock, leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs, request.settled)
-      if (this.#request !== request) continue
-      const askedAtMs = clock.wallMs()
-      const failure = await this.#tryRead()
-      if (this.#request === request) this.review(failure === undefined ? askedAtMs : clock.wallMs(), failure)
-    }
+    const leftMs = Math.ceil(request.plan.deadline - clock.wallMs())
+    const pauseMs = exponentialMs(look, LOOK_FIRST_MS, LOOK_MAX_MS)
+    request.look = clock.setTimer(leftMs > 0 ? Math.min(pauseMs, leftMs) : pauseMs, () => {
+      void this.#look(request).then(() => this.#watch(request, look + 1))
+    })
+  }
+
+  async #look(request: RunRequest): Promise<void> {
+    if (this.#request !== request) return
+    const { clock } = this.#host
+    const askedAtMs = clock.wallMs()
+    const failure = await this.#tryRead()
+    if (this.#request === request) this.review(failure === undefined ? askedAtMs : clock.wallMs(), failure)
   }
 
   async #supersede(request: RunRequest): Promise<void> {

@@ -333,8 +333,10 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   ): Promise<T> {
     const driver = await this.#whileOpen(() => this.#driver.acquire({ signal: ended }))
     try {
+      const memo = driver.value.memo!
+      if (memo.hasTimeLimits === true) return await use(memo, { signal: ended })
       const limits = { timeoutMs: MEMO_MS, signal: ended }
-      return await requestWithin(this.env.clock, limits, (signal) => use(driver.value.memo!, { signal }))
+      return await requestWithin(this.env.clock, limits, (signal) => use(memo, { signal }))
     } finally {
       await driver.release()
     }

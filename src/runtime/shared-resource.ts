@@ -54,7 +54,8 @@ export class SharedResource<T> {
     const generation = (this.#current ??= this.#begin())
     generation.references++
     try {
-      const value = await settledOrAborted(generation.opening, o.signal)
+      // Listening to the signal is a noticeable part of each request, and pointless once the resource is open.
+      const value = await settledOrAborted(generation.opening, generation.opened ? undefined : o.signal)
       if (generation.closing !== undefined)
         throw new MandateError('CLOSED', 'closed while opening', { what: 'backend' })
       return this.#reference(generation, value)

@@ -40,6 +40,7 @@ export interface DatabaseDriverOptions extends Database {
 export class DatabaseDriver implements StoreDriver {
   readonly capabilities: BackendCapabilities
   readonly memo: Memo = {
+    hasTimeLimits: true,
     read: async (election, o) => {
       if (this.#hasStore === undefined) await this.#prepare(o)
       return (await this.#host.read(memoName(election), o.signal)).metadata
