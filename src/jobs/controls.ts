@@ -13,8 +13,11 @@ export interface Trigger {
   readonly job: string
   /** The time of the request, raised if necessary so that each id is greater than all before it. */
   readonly id: number
-  /** Set before the work is called, because 0.3.0 erases triggered runs from the record. */
-  readonly isTaken?: true
+  /**
+   * Set before the work is called, because 0.3.0 erases triggered runs from the record. It is stored from the start, so
+   * that setting it fits into a full memo.
+   */
+  readonly isTaken: boolean
 }
 
 /** It stays after its end, so that a replica which was down does not catch up on paused ticks or report them. */
@@ -99,7 +102,7 @@ export function isCancelled(controls: JobControls, lane: Lane, tick: number): bo
 /** The id of the new request is the result's `lastId`, which is at least `minId`. */
 export function withTrigger({ lastId, entries }: Controls, job: string, minId: number): Controls {
   const id = Math.max(lastId + 1, minId)
-  return { lastId: id, entries: [...entries, { type: 'trigger', job, id }] }
+  return { lastId: id, entries: [...entries, { type: 'trigger', job, id, isTaken: false }] }
 }
 
 export function withTriggerTaken(controls: Controls, id: number): Controls {
@@ -131,7 +134,7 @@ export function withCancellation(
 ): Controls {
   const id = Math.max(controls.lastId + 1, minId)
   const others = controls.entries.filter(
-    (entry) => entry.job !== job || entry.type === 'pause' || 'isTaken' in entry,
+    (entry) => entry.job !== job || entry.type === 'pause' || (entry.type === 'trigger' && entry.isTaken),
   )
   return { lastId: id, entries: [...others, { type: 'cancel', job, id, tick }] }
 }

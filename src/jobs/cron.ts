@@ -10,6 +10,8 @@ import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
 const DEPLOY_MS = 3_600_000
+/** The share of the time in which a tick can still begin that it may spend waiting for its wave. */
+const WAVE_SHARE = 1 / 4
 /** Most runs are over within this time, and need no standby. */
 const STAND_BY_AFTER_MS = 1000
 
@@ -62,7 +64,10 @@ export class CronTicks {
 
   /** A tick that another replica has begun while this one waited for its wave needs no bid. */
   async #askInWave(tick: number): Promise<void> {
-    const place = await this.#job.parts.waves.enter()
+    const { backend, settings, waves } = this.#job.parts
+    const leftMs =
+      Math.min(tick + settings.catchUpMs, this.#timetable.next(tick)) - backend.env.clock.wallMs()
+    const place = await waves.enter(leftMs * WAVE_SHARE)
     const record = place.hasWaited ? await this.#peek() : undefined
     if (record !== undefined && hasBegun(tick, record)) {
       place.pass()

@@ -70,9 +70,13 @@ export class Job {
     return state.type === 'leading' && this.runner.run === undefined
   }
 
-  /** Why this job cannot use the store at present. */
+  /** Why the latest turn has failed, unless a later one has reached the store. */
   get failure(): OngoingFailure | undefined {
-    return this.#failure
+    if (this.#failure === undefined) return undefined
+    // A turn may last as long as a run, and must not keep an earlier error alive.
+    const { state } = this.parts.election
+    const isAccepted = state.type === 'waiting' && state.reason !== 'connecting'
+    return isAccepted || this.runner.run !== undefined ? undefined : this.#failure
   }
 
   schedule(timetable: Timetable, work: JobWork): void {
@@ -102,16 +106,12 @@ export class Job {
     this.wantTurn()
   }
 
-  async read(): Promise<StoredJob> {
-    const record = await this.#withSharedMemos(this.parts.record.read(this.closing))
-    if (this.#turns === undefined) this.#failure = undefined
-    return record
+  read(): Promise<StoredJob> {
+    return this.#withSharedMemos(this.parts.record.read(this.closing))
   }
 
   storeFailed(error: unknown): void {
-    if (this.closing.aborted) return
-    this.#failure = { error, since: this.#failure?.since ?? this.parts.backend.env.clock.wallMs() }
-    this.parts.reports.storeFailed(error)
+    if (!this.closing.aborted) this.parts.reports.storeFailed(error)
   }
 
   /** Starts nothing new, and waits for the run that is under way. */
@@ -134,6 +134,7 @@ export class Job {
       try {
         await holdElection(backend, election, options, (leadership) => this.#takeTurn(leadership))
         failures = 0
+        this.#failure = undefined
       } catch (error) {
         this.#turnFailed(error)
         await pauseAtMost(clock, backOffMs(random, ++failures, ...RETRY_MS), this.closing)
@@ -148,16 +149,18 @@ export class Job {
     const hasCaller = !this.isCron && this.#tick.request !== undefined
     const failsFast = hasCaller && !this.parts.retryRule.retries(error)
     this.#wantsTurn = !failsFast
-    if (failsFast) this.#tick.take()?.fail(error)
-    else this.storeFailed(error)
+    if (failsFast) return this.#tick.take()?.fail(error)
+    this.#failure = { error, since: this.#failure?.since ?? this.parts.backend.env.clock.wallMs() }
+    this.storeFailed(error)
   }
 
   async #takeTurn(leadership: HeldLeadership): Promise<void> {
     const { record: stored, list, controls, backend, job } = this.parts
     await this.#withSharedMemos(stored.open(this.closing))
+    // That read may have been shared with a poll from before the win, which does not show who has taken the trigger since.
+    if (this.#trigger?.requestIn(stored.newest) !== undefined) await controls.refresh()
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid()) return
-    this.#failure = undefined
     list.add(job, { isNew: stored.isNew })
     controls.adviseIfDenied()
     this.#settleRuns()
@@ -250,7 +253,7 @@ export class Job {
 
   async #withSharedMemos(reading: Promise<StoredJob>): Promise<StoredJob> {
     const { record, oldSchedule, controls } = this.parts
-    await Promise.all([reading, oldSchedule.refresh(), controls.refresh()])
+    await Promise.all([reading, oldSchedule.refresh(), controls.refreshBeside(reading)])
     return record.remember(oldSchedule.mergeInto(record.newest))
   }
 

@@ -23,7 +23,7 @@ import { JobOperator } from './operator.ts'
 import { check, checkDuration, checkedBackend, checkedTick, checkJobName } from './options.ts'
 import { defaultSettings, JOB_OPTIONS, jobSettings } from './options.ts'
 import type { JobOptions, JobSettings, JobsOptions } from './options.ts'
-import { readControls, readJob, readJobs } from './read-jobs.ts'
+import { readJob, readJobs, readPauses } from './read-jobs.ts'
 import { JobReports, logSafely } from './reports.ts'
 import type { JobWork, RunPlan } from './run-request.ts'
 import { stateOf, type JobsState, type Phase } from './state.ts'
@@ -140,7 +140,7 @@ class ReplicaJobs implements Jobs {
     const { backend } = this.#shared
     const { signal } = this.#closed
     signal.throwIfAborted()
-    return readJob(backend, jobElection(name, job), signal, await readControls(backend, name, signal))
+    return readJob(backend, jobElection(name, job), signal, readPauses(backend, name, signal))
   }
 
   readonly metrics: Jobs['metrics'] = async () => {

@@ -33,15 +33,20 @@ export async function readControls(
   }
 }
 
+/** Never rejects, because a store of the user's own may refuse the controls with any error, and still has records. */
+export function readPauses(backend: MemoBackend, name: string, signal: AbortSignal): Promise<Controls> {
+  return readControls(backend, name, signal).catch(() => NO_CONTROLS)
+}
+
 /** The record in the memo of `election`. Its job counts as paused if `controls` say so. */
 export async function readJob(
   backend: MemoBackend,
   election: string,
   signal: AbortSignal,
-  controls = NO_CONTROLS,
+  controls: Controls | Promise<Controls> = NO_CONTROLS,
 ): Promise<JobRecord | undefined> {
   const stored = await readNoticingCrashes(backend, election, signal)
-  return stored && recordOf(stored, controlsOf(controls, stored.job))
+  return stored && recordOf(stored, controlsOf(await controls, stored.job))
 }
 
 /** The records of the jobs that `createJobs` runs under `name`, sorted by job. */
@@ -52,7 +57,7 @@ export async function readJobs(
 ): Promise<JobRecord[]> {
   allowManyListeners(signal)
   const jobs = parseList(await backend.memo.read(listElection(name), { signal })).toSorted()
-  const controls = jobs.length === 0 ? NO_CONTROLS : await readControls(backend, name, signal)
+  const controls = jobs.length === 0 ? NO_CONTROLS : readPauses(backend, name, signal)
   const records: (JobRecord | undefined)[] = []
   while (jobs.length > 0) {
     const reads = jobs

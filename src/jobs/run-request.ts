@@ -26,6 +26,9 @@ export interface RunPlan {
   readonly deadline: number
 }
 
+/** A trigger has no deadline, and must not hold up the ticks if this replica cannot mark it as taken. */
+const TRIGGER_FALSE_STARTS_MAX = 5
+
 /** This replica's request to run one tick or trigger, with all its attempts. */
 export class RunRequest {
   readonly plan: RunPlan
@@ -71,7 +74,8 @@ export class RunRequest {
 
   isFalseStart(record: StoredJob): boolean {
     const run = runIn(record, this.lane)
-    return this.falseStarts.has(run.token) && run.isFinal !== true
+    const hasGivenUp = this.lane === 'trigger' && this.falseStarts.size > TRIGGER_FALSE_STARTS_MAX
+    return !hasGivenUp && this.falseStarts.has(run.token) && run.isFinal !== true
   }
 
   mayBegin(record: StoredJob): boolean {

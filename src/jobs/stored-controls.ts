@@ -16,8 +16,8 @@ const POLL_MIN_MS = 2000
 const POLLS_PER_LEASE = 20
 /** Each refused request may be a line in an audit log. */
 const REFUSED_POLL_MS = 60_000
-/** A store of the user's own may refuse access with any error. After this long, ticks run without the controls. */
-const FIRST_READ_MS = 30_000
+/** A store of the user's own may refuse access with any error, so ticks wait only this long for the first read. */
+const FIRST_READ_MS = 10_000
 const NONE: JobControls = []
 
 export interface ControlsHost {
@@ -47,6 +47,8 @@ export class StoredControls {
   /** Undefined until the first read has succeeded. */
   #text: string | null | undefined
   #failure: OngoingFailure | undefined
+  /** When a record could first be read although the controls never could, on the monotonic clock. */
+  #unreadSinceMs: number | undefined
   #polling: Promise<void> | undefined
   #hasAdvised = false
 
@@ -84,6 +86,17 @@ export class StoredControls {
     }
   })
 
+  /** Like `refresh()`, but also learns from a `reading` of the same store whether a failure is an outage. */
+  async refreshBeside(reading: Promise<unknown>): Promise<void> {
+    try {
+      await this.refresh()
+    } catch (error) {
+      await reading
+      this.#unreadSinceMs ??= this.#backend.env.clock.monotonicMs()
+      throw error
+    }
+  }
+
   /** Call it when the store has allowed something else, so that a refusal of everything is not mistaken for this one. */
   adviseIfDenied(): void {
     if (this.#hasAdvised || !this.#isDenied) return
@@ -117,9 +130,9 @@ export class StoredControls {
 
   get #isDenied(): boolean {
     if (this.#failure === undefined) return false
-    const { error, since } = this.#failure
-    if (isRefusal(error)) return true
-    return this.#text === undefined && this.#backend.env.clock.wallMs() - since >= FIRST_READ_MS
+    if (isRefusal(this.#failure.error)) return true
+    const unreadMs = this.#backend.env.clock.monotonicMs() - (this.#unreadSinceMs ?? Infinity)
+    return this.#text === undefined && unreadMs >= FIRST_READ_MS
   }
 
   async #poll(): Promise<void> {

@@ -22,7 +22,7 @@ export class WaitingTrigger {
     if (this.#request?.isFalseStart(record) === true) return this.#request
     const { controls, job, settings } = this.#parts
     const run = runIn(record, 'trigger')
-    const next = triggersIn(controls.of(job)).find(({ id, isTaken }) => isTaken !== true && isAfter(id, run))
+    const next = triggersIn(controls.of(job)).find(({ id, isTaken }) => !isTaken && isAfter(id, run))
     const tick = next?.id ?? run.tick
     if (tick === null) return undefined
     if (this.#request?.tick !== tick)
@@ -39,7 +39,7 @@ export class WaitingTrigger {
     const run = runIn(record, 'trigger')
     const openId = this.requestIn(record)?.tick
     const finished = triggersIn(controls.of(job))
-      .filter(({ id, isTaken }) => id !== openId && (isTaken === true || !isAfter(id, run)))
+      .filter(({ id, isTaken }) => id !== openId && (isTaken || !isAfter(id, run)))
       .map(({ id }) => id)
     // After a failure, the job's next turn tries again.
     if (finished.length > 0)

@@ -23,6 +23,11 @@ export interface Place {
   pass(): void
 }
 
+interface Waiter {
+  readonly untilMs: number
+  admit(place: Place): void
+}
+
 interface Occupant {
   readonly sinceMs: number
   isBidding: () => boolean
@@ -31,7 +36,7 @@ interface Occupant {
 export class Waves {
   readonly #env: BackendEnv
   readonly #closed: AbortSignal
-  readonly #waiting: ((place: Place) => void)[] = []
+  #waiting: Waiter[] = []
   readonly #occupants = new Set<Occupant>()
   /** How many jobs the present burst has had. */
   #due = 0
@@ -42,9 +47,10 @@ export class Waves {
     this.#closed = closed
   }
 
-  /** The first job of a burst does not wait. */
-  enter(): Promise<Place> {
-    if (this.#due++ > 0) return new Promise((admit) => this.#waiting.push(admit))
+  /** The first job of a burst does not wait, and the others for at most about `withinMs`. */
+  enter(withinMs: number): Promise<Place> {
+    const untilMs = this.#env.clock.monotonicMs() + withinMs
+    if (this.#due++ > 0) return new Promise((admit) => this.#waiting.push({ untilMs, admit }))
     const place = this.#occupy(false)
     void this.#admitAll()
     return Promise.resolve(place)
@@ -54,19 +60,25 @@ export class Waves {
     const { clock } = this.#env
     do {
       await pauseAtMost(clock, WAVE_MS, this.#closed)
+      const nowMs = clock.monotonicMs()
       for (const occupant of this.#occupants)
-        if (!occupant.isBidding() || clock.monotonicMs() - occupant.sinceMs >= BID_MAX_MS)
-          this.#occupants.delete(occupant)
-      const size = this.#closed.aborted ? Infinity : Math.min(Math.ceil(this.#due / WAVES_MIN), WAVE_SIZE_MAX)
+        if (!occupant.isBidding() || nowMs - occupant.sinceMs >= BID_MAX_MS) this.#occupants.delete(occupant)
+      this.#admitUrgent(this.#closed.aborted ? Infinity : nowMs)
+      const size = Math.min(Math.ceil(this.#due / WAVES_MIN), WAVE_SIZE_MAX)
       while (this.#occupants.size < size && this.#waiting.length > 0) this.#admitOne()
     } while (this.#waiting.length > 0)
     this.#occupants.clear()
     this.#due = 0
   }
 
+  #admitUrgent(nowMs: number): void {
+    for (const waiter of this.#waiting) if (waiter.untilMs <= nowMs) waiter.admit(this.#occupy(true))
+    this.#waiting = this.#waiting.filter(({ untilMs }) => untilMs > nowMs)
+  }
+
   #admitOne(): void {
-    const [admit] = this.#waiting.splice(Math.floor(this.#env.random.next() * this.#waiting.length), 1)
-    admit?.(this.#occupy(true))
+    const [waiter] = this.#waiting.splice(Math.floor(this.#env.random.next() * this.#waiting.length), 1)
+    waiter?.admit(this.#occupy(true))
   }
 
   #occupy(hasWaited: boolean): Place {

@@ -30,6 +30,15 @@ test('waves limit bids and not work, so one replica runs all its jobs side by si
   expect(world.runs).toHaveLength(30)
 })
 
+test('waves on a distant store do not make a tick late', async () => {
+  const world = testWorld()
+  const a = world.start('a', { catchUpMs: 1000 })
+  world.space.delayReplies(a.backend, 80)
+  for (let job = 0; job < 12; job++) a.jobs.cron(`job-${job}`, '10 * * * * *', a.work())
+  await world.pass(13_000)
+  expect(world.runs).toHaveLength(12)
+})
+
 test('most jobs of a burst are won once, not once by every replica', async () => {
   const world = testWorld()
   startBurst(world, 'abc', 30, 0)

@@ -1,5 +1,5 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { createElection } from '../../src/index.ts'
 import { createJobs } from '../../src/jobs/index.ts'
 import { pause } from '../../src/waiting/pause.ts'
@@ -68,6 +68,18 @@ test('unschedule() frees the name at once, while the run that is under way finis
   expect(await world.settle(a.jobs.last('sync'))).toMatchObject({ counts: { succeeded: 2, missed: 0 } })
   await world.settle(a.jobs.close())
   expect(world.clock.pendingTimers()).toBe(0)
+})
+
+test('state does not keep an error for the length of a run', async () => {
+  const world = testWorld()
+  const replicas = ['a', 'b'].map((id) => world.start(id, { retries: 1 }))
+  for (const replica of replicas) replica.jobs.cron('sync', '5 0 * * * *', replica.work(MINUTE_MS))
+  await world.pass(4900)
+  for (const { backend } of replicas)
+    vi.spyOn(backend.memo!, 'read').mockRejectedValueOnce(new Error('a hiccup'))
+  await world.pass(10_000)
+  expect(world.runs).toHaveLength(1)
+  expect(replicas.map(({ jobs }) => jobs.state.type)).toEqual(['ready', 'ready'])
 })
 
 test('state follows the store and the runs, without a request', async () => {

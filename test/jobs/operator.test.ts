@@ -234,17 +234,34 @@ describe('a request', () => {
     await expect(world.settle(a.jobs.resume('report'), 30_000)).rejects.toMatchObject({ code: 'TIMEOUT' })
   })
 
-  test('fails without permission to read the controls, while ticks still run', async () => {
+  test('that this replica cannot mark as taken is given up, so that ticks still run', async () => {
     const world = testWorld()
     const a = startFrequent(world, 'a')
     const memo = a.backend.memo!
-    const { read } = memo
+    const { write } = memo
     const refusal = new MandateError('FORBIDDEN', 'no', { reason: 'test' })
+    memo.write = (name, ...rest) => (name === CONTROLS ? Promise.reject(refusal) : write(name, ...rest))
+    await world.pass(100)
+    await world.settle(world.start('operator').jobs.trigger('sync'))
+    await passUntil(world, START + 2 * MINUTE_MS)
+    expect(world.reported('JOB_INTERRUPTED')).toMatchObject([{ tick: START + 100 }])
+    expect(world.runs.at(-1)).toMatchObject({ tick: START + 2 * MINUTE_MS })
+  })
+
+  test.each([
+    ['FORBIDDEN', new MandateError('FORBIDDEN', 'no', { reason: 'test' })],
+    ["an error of the user's own store", new Error('access denied')],
+  ])('fails if the controls are refused with %s, while ticks still run', async (_, refusal) => {
+    const world = testWorld()
+    const a = world.start('a')
+    const memo = a.backend.memo!
+    const { read } = memo
     vi.spyOn(memo, 'read').mockImplementation((name, o) =>
       name === CONTROLS ? Promise.reject(refusal) : read(name, o),
     )
+    a.jobs.cron('sync', '*/10 * * * * *', a.work())
     await world.pass(25_000)
-    expect(world.runs).toHaveLength(2)
+    expect(world.runs.at(-1)).toMatchObject({ tick: START + 20_000 })
     expect([a.jobs.state.type, (await recordIn(world, a, 'sync')).outcome]).toEqual(['ready', 'succeeded'])
     expect(world.advice).toEqual([expect.stringContaining(`cannot read '${CONTROLS}'`)])
     await expect(world.settle(a.jobs.pause('sync'))).rejects.toBe(refusal)

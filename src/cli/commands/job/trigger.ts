@@ -20,7 +20,7 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
     if (found === undefined) continue
     record = found
     attempt = record.history.find(({ tick, triggered }) => triggered && tick === id) ?? attempt
-    const progress = progressOf(record, id, attempt)
+    const progress = progressOf(record, id, remote.triggers.includes(id) ? attempt : undefined)
     hasBegun ||= progress !== undefined || attempt !== undefined
     if (attempt?.outcome === 'succeeded' || (progress === undefined && !remote.triggers.includes(id)))
       return resultOf(remote, attempt, hasBegun)
@@ -36,8 +36,9 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
 function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | undefined): string | undefined {
   if (record.triggered && record.tick === id && record.outcome === 'running')
     return `attempt ${record.attempt} is running on '${record.replica}'`
-  if (attempt?.outcome !== 'failed' || record.retryAt === null || record.retryAt < Date.now())
-    return undefined
+  if (attempt?.outcome !== 'failed' || record.retryAt === null) return undefined
+  // A retry that is due may have to wait for a tick.
+  if (record.retryAt < Date.now() && record.outcome !== 'running') return undefined
   return `attempt ${attempt.attempt} failed, and is retried at ${timeText(record.retryAt)}: ${attempt.error}`
 }
 
