@@ -23,6 +23,8 @@ export interface ElectionListing {
 export interface ElectionList {
   /** Sorted by name. */
   readonly elections: readonly ElectionListing[]
+  /** The names of the elections that have a memo, which outlives their place in the list. Absent if there are none. */
+  readonly memos?: readonly string[]
   /** The scope of all tokens in the list. */
   readonly tokenScope: string
   /** True if the list was truncated. */

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vites
 import type { TableEnv } from '../../src/backends/database/define-database.ts'
 import type { Bid, ElectionTable, NamedRow, View } from '../../src/backends/database/election-table.ts'
 import { Notices } from '../../src/backends/database/notices.ts'
+import { MEMO_PREFIX, memoName } from '../../src/backends/database/row-names.ts'
 import type { BackendEnv } from '../../src/contract/backend.ts'
 import { memory } from '../../src/backends/memory.ts'
 
@@ -199,6 +200,13 @@ export function playTableRules<Server extends { close(): Promise<void> }>(
         { name: 'new', from: null, to: 'one' },
       ]
       expect(await table.swap(batch, call)).not.toContain('memo')
+    })
+
+    it('is listed by the prefix of memos, so that tools find a job whose election is gone', async () => {
+      const { table } = await scene()
+      await table.swap([{ name: memoName('backup'), from: null, to: '{}' }], call)
+      const { rows, unread = [] } = await table.list({ namePrefix: MEMO_PREFIX }, call)
+      expect([...rows.map(({ name }) => name), ...unread]).toEqual([memoName('backup')])
     })
   })
 }

@@ -184,7 +184,7 @@ export interface ElectionTable {
   put(rows: readonly RowContent[], o: Call): Promise<void>
   /** Deletes each row that still has `token`. */
   remove(rows: readonly RowVersion[], o: Call): Promise<void>
-  /** Reads about `BATCH_MAX` rows. It may leave out those of `swap`. A missing store has none. */
+  /** Reads about `BATCH_MAX` rows. Unless it is asked for memos by their prefix, it may leave out those of `swap`. A missing store has none. */
   list(request: PageRequest, o: Call): Promise<Page>
   /** Deletes up to `BATCH_MAX` sessions that had been expired for their own lease at `beforeUs`. */
   purge(beforeUs: number, o: Call): Promise<void>

@@ -1,7 +1,7 @@
 import type { ElectionList, ElectionListing, ListOptions } from '../../contract/election-list.ts'
 import type { NamedRow } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
-import { HISTORY_NOTE, isElection, isStandby, standbyPrefix } from './row-names.ts'
+import { HISTORY_NOTE, isElection, isStandby, MEMO_PREFIX, standbyPrefix } from './row-names.ts'
 import { leaderIn } from './snapshot.ts'
 
 const ROWS_MAX = 50_000
@@ -32,7 +32,17 @@ export async function listElections(
     if (holder !== null && holder !== listing?.leader?.id) listing?.waiting.push(holder)
   }
   const elections = [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  return { elections, hasMore, tokenScope: host.history.scope ?? '' }
+  const memos = election === undefined ? await electionsWithMemo(host, signal) : []
+  return { elections, ...(memos.length > 0 && { memos }), hasMore, tokenScope: host.history.scope ?? '' }
+}
+
+async function electionsWithMemo(host: DatabaseHost, signal: AbortSignal | undefined): Promise<string[]> {
+  const names = new Set<string>()
+  for await (const rows of host.pages({ namePrefix: MEMO_PREFIX }, signal)) {
+    if (names.size >= ROWS_MAX) break
+    for (const { name } of rows) if (name.startsWith(MEMO_PREFIX)) names.add(name.slice(MEMO_PREFIX.length))
+  }
+  return [...names]
 }
 
 function listingOf(host: DatabaseHost, row: NamedRow): ElectionListing & { readonly waiting: string[] } {

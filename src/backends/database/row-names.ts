@@ -4,7 +4,9 @@
  */
 import { createHash } from 'node:crypto'
 
-export const memoName = (election: string): string => `\u0001${election}`
+export const MEMO_PREFIX = '\u0001'
+
+export const memoName = (election: string): string => MEMO_PREFIX + election
 
 /** When the store last may have lost writes, and which server has held it since. */
 export const HISTORY_NOTE = '\u0003history'

@@ -76,8 +76,9 @@ export function rowsPipeline(collections: Collections, names: readonly string[])
 /** Yields the `JoinedRow`s of one page. */
 export function pagePipeline(collections: Collections, request: PageRequest): readonly object[] {
   const { cursor = '', namePrefix, session, vacantBelow } = request
-  const filters: object[] = [{ _id: { $gt: cursor }, token: { $gt: 0 } }]
+  const filters: object[] = [{ _id: { $gt: cursor } }]
   if (namePrefix) filters.push({ _id: { $gte: namePrefix, $lt: `${namePrefix}\u{10ffff}` } })
+  else filters.push({ token: { $gt: 0 } })
   if (session !== undefined) filters.push({ session })
   if (vacantBelow !== undefined) filters.push({ token: { $lt: Number(vacantBelow) } })
   return [

@@ -120,7 +120,8 @@ ON DUPLICATE KEY UPDATE token = c1, session = c2, holder = c3, metadata = c4`,
 WHERE ${IS_WRITABLE}`,
     /** $1: the cursor, $2: a pattern for names, $3: a session or NULL, $4: a bound for vacant rows or NULL. */
     list: `SELECT ${ROW} FROM ${election} e LEFT JOIN ${session} s ON s.id = e.session
-WHERE e.name > $1 AND e.name LIKE $2 AND (e.token > 0 OR e.metadata IS NULL) AND ($3 IS NULL OR e.session = $3)
+WHERE e.name > $1 AND e.name LIKE $2 AND (e.token > 0 OR e.metadata IS NULL OR length($2) > 1)
+  AND ($3 IS NULL OR e.session = $3)
   AND ($4 IS NULL OR s.id IS NULL AND e.token < $4)
 ORDER BY e.name LIMIT ${BATCH_MAX}`,
     purge: `DELETE FROM ${session} WHERE ${microsOf('expires_at')} + lease_us < $1 AND ${IS_WRITABLE}

@@ -126,7 +126,7 @@ RETURNING ${LAZILY}, CASE WHEN session IS NULL THEN ${notify("'-'", "'-'", 'name
 WHERE name = ANY (ARRAY(SELECT name FROM ${listOf('$1', 'name text, token bigint')}, ${lockIf('true')})) RETURNING ${LAZILY}`,
     /** $1: the cursor, $2: a prefix, $3: a session or an empty text, $4: a bound for vacant rows or 0. */
     list: `SELECT ${ROW} FROM ${election} e LEFT JOIN ${session} s ON s.id = e.session
-WHERE e.name > $1 AND e.token > 0 AND left(e.name, length($2::text)) = $2 AND $3::text IN ('', e.session)
+WHERE e.name > $1 AND (e.token > 0 OR $2::text <> '') AND left(e.name, length($2::text)) = $2 AND $3::text IN ('', e.session)
   AND ($4::bigint = 0 OR s.id IS NULL AND e.token < $4::bigint)
 ORDER BY e.name LIMIT ${BATCH_MAX}`,
     purge: `DELETE FROM ${session} WHERE id IN (

@@ -128,14 +128,20 @@ put(KEYS[4], 'metadata', arg())
 announce('-', id, name)
 return 1`,
 
-  /** For each row: the old text, the new one. Answers with 1 for each row that has matched, and 0 for the others. */
+  /**
+   * KEYS[4] is the index of such rows. For each row: its name, the old text, the new one. Answers with 1 for each row
+   * that has matched, and 0 for the others.
+   */
   swap: `${common}
 local matches = {}
-for i = 4, #KEYS do
-  local from, to = arg(), arg()
+for i = 5, #KEYS do
+  local name, from, to = arg(), arg(), arg()
   local hasMatched = (redis.call('HGET', KEYS[i], 'metadata') or '') == from
-  if hasMatched then put(KEYS[i], 'metadata', to) end
-  matches[i - 3] = hasMatched and 1 or 0
+  if hasMatched then
+    put(KEYS[i], 'metadata', to)
+    put(KEYS[4], name, '')
+  end
+  matches[i - 4] = hasMatched and 1 or 0
 end
 return matches`,
 
@@ -157,8 +163,8 @@ for i = 4, #KEYS do
   end
 end`,
 
-  /** The cursor. */
-  names: `return redis.call('HSCAN', KEYS[3], ARGV[4], 'COUNT', ${BATCH_MAX})`,
+  /** The cursor. The last key is the index to read. */
+  names: `return redis.call('HSCAN', KEYS[#KEYS], ARGV[4], 'COUNT', ${BATCH_MAX})`,
 
   /** The time before which a session has to have ended. */
   purge: `${common}

@@ -20,11 +20,15 @@ import type {
   View,
 } from '../database/election-table.ts'
 import { Link } from '../database/link.ts'
+import { MEMO_PREFIX } from '../database/row-names.ts'
 import { connect, type Connection, type RedisDatabase } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { featuresOf, identityIn, type Features } from './features.ts'
 import { isTimed, scripts, type Script } from './scripts.ts'
 import { sentinelCount } from './sentinels.ts'
+
+/** Takes the key of a row, and lists the memos. They stay out of the index of all rows, which every sweep reads. */
+const MEMO_INDEX = '\u0003memos'
 
 type Value = string | number | bigint | null
 type RowReply = readonly [token: string, session: string, holder: string, metadata: string, lease: string]
@@ -134,8 +138,8 @@ export class RedisTable implements ElectionTable {
   }
 
   async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
-    const values = swaps.flatMap(({ from, to }) => [from, to])
-    const matches = (await this.#run('swap', namesOf(swaps), values, o)) as readonly number[]
+    const values = swaps.flatMap(({ name, from, to }) => [name, from, to])
+    const matches = (await this.#run('swap', [MEMO_INDEX, ...namesOf(swaps)], values, o)) as readonly number[]
     return namesOf(swaps).filter((_, index) => matches[index] === 1)
   }
 
@@ -150,7 +154,8 @@ export class RedisTable implements ElectionTable {
   }
 
   async list({ cursor = '0', namePrefix = '' }: PageRequest, o: Call): Promise<Page> {
-    const [next, fields] = (await this.#run('names', [], [cursor], o)) as [string, readonly string[]]
+    const index = namePrefix === MEMO_PREFIX ? [MEMO_INDEX] : []
+    const [next, fields] = (await this.#run('names', index, [cursor], o)) as [string, readonly string[]]
     const names = fields.filter((name, index) => index % 2 === 0 && name.startsWith(namePrefix))
     return { rows: [], unread: names, next: next === '0' ? undefined : next }
   }

@@ -96,7 +96,8 @@ export class Memos {
     if (memo === undefined || name === null) {
       // Retry a failed write here, because no schedule may be left to trigger it.
       if (this.#problem !== undefined) this.#save().catch(() => undefined)
-      return link.send({ type: 'status', id, status: withOwnProblem(status, this.#problem) })
+      const listed = name === null ? this.#withNames(status) : status
+      return link.send({ type: 'status', id, status: withOwnProblem(listed, this.#problem) })
     }
     const known = this.#memos.get(name)
     const newest = newerOf(known, memo.newest)
@@ -129,6 +130,12 @@ export class Memos {
   /** Waits for the last write. */
   close(): Promise<void> {
     return this.#saving.catch(() => undefined)
+  }
+
+  /** Tools find single jobs through their list, so the answer does not grow with their number. */
+  #withNames(status: PeerStatus): PeerStatus {
+    const names = [...this.#memos.keys()].filter((name) => name.endsWith('.jobs') || !name.includes('.job.'))
+    return names.length === 0 ? status : { ...status, memos: names }
   }
 
   #keepLimit(): void {

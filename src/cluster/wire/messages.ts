@@ -304,6 +304,8 @@ export interface PeerStatus {
   readonly elections: readonly ElectionStatus[]
   /** True if `elections` has reached the size limit of an answer, and may be incomplete. */
   readonly hasMoreElections?: boolean
+  /** The elections that have a memo, except those of single jobs. Only in an answer about all elections, since 0.4.0. */
+  readonly memos?: readonly string[]
   /** Raft only. Absent if the peer's version does not support membership changes. */
   readonly members?: ClusterMembers
 }
@@ -370,6 +372,7 @@ export const peerStatus = object<PeerStatus>({
   ),
   elections: list(electionStatus, MANY),
   hasMoreElections: optional(flag),
+  memos: optional(list(election, MANY)),
   members: optional(
     object<ClusterMembers>({
       voters: peers,
