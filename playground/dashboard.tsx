@@ -3,6 +3,7 @@ import { render } from 'preact'
 import type { Picture } from '../src/cli/http/dashboard/picture.ts'
 import { lastHourOf, peersOf } from './dashboard/facts.ts'
 import { HandOver } from './dashboard/hand-over.tsx'
+import { patch } from './dashboard/patch.ts'
 import { askPage, followPage, storedToken } from './dashboard/server.ts'
 import { Ring } from './view/ring.tsx'
 import { TimeLine } from './view/time-line.tsx'
@@ -10,6 +11,10 @@ import { TimeLine } from './view/time-line.tsx'
 const PAUSE_MS = 1000
 /** Before the next stream is tried, where none arrives. */
 const POLLS = 20
+/** A tab in the background asks rarely, to keep the verdict in its title right. */
+const HIDDEN_POLL_MS = 30_000
+
+const localTime = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'long' })
 
 function Dashboard(picture: Picture) {
   const { peers, leaderships, leaders, operations } = picture
@@ -55,19 +60,35 @@ function say(problem: string): void {
   if (place !== null && place.textContent !== problem) place.textContent = problem
 }
 
-const read = (html: string): Document => new DOMParser().parseFromString(html, 'text/html')
+/** Also adds the reader's time zone to the exact times, which the server writes in UTC. */
+function read(html: string): Document {
+  const page = new DOMParser().parseFromString(html, 'text/html')
+  for (const time of page.querySelectorAll('time'))
+    time.title += `\n${localTime.format(new Date(time.dateTime))}`
+  return page
+}
 
 /** The server writes the tables, so the page and its updates look alike. */
 function show(html: string): void {
-  // An update would end the selection of a text that somebody copies.
-  if (getSelection()?.isCollapsed === false) return say('Paused while text is selected.')
-  say('')
   const page = read(html)
   const parts = [...page.querySelectorAll('[data-live]')]
+  // An update would end the selection of a text that somebody copies, so then only the tab follows.
+  const isCopying = getSelection()?.isCollapsed === false
   for (const [at, old] of document.querySelectorAll('[data-live]').entries())
-    old.replaceWith(parts[at] ?? old)
+    if (!isCopying || document.head.contains(old)) patch(old, parts[at] ?? old)
   document.title = page.title
-  draw(page)
+  document.body.classList.remove('stale')
+  say(isCopying ? 'Paused while text is selected.' : '')
+  if (!isCopying) draw(page)
+}
+
+/** The last verdict may have been good, so it must not go on looking current. */
+function showSilence(): void {
+  say('This process does not answer. The page shows its last answer.')
+  document.title = 'No answer from Mandate'
+  document.body.classList.add('stale')
+  const icon = document.querySelector<HTMLLinkElement>('link[rel=icon]')
+  if (icon !== null) icon.href = icon.dataset['stale'] ?? ''
 }
 
 async function poll(): Promise<void> {
@@ -77,13 +98,12 @@ async function poll(): Promise<void> {
     if (page === null) location.reload()
     else show(page)
   } catch {
-    say('This process does not answer. The page shows its last answer.')
+    showSilence()
   }
 }
 
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, PAUSE_MS))
 
-/** While nobody looks, nothing is asked. */
 async function follow(): Promise<void> {
   for (;;) {
     const hidden = new AbortController()
@@ -96,7 +116,11 @@ async function follow(): Promise<void> {
       await poll()
       await pause()
     }
-    while (document.hidden) await pause()
+    for (let askedAtMs = Date.now(); document.hidden; await pause()) {
+      if (Date.now() - askedAtMs < HIDDEN_POLL_MS) continue
+      askedAtMs = Date.now()
+      await poll()
+    }
   }
 }
 
@@ -115,7 +139,8 @@ async function signIn(form: HTMLFormElement): Promise<void> {
       storedToken.forget()
       return say('This is not the token.')
     }
-    const { body, title } = read(page)
+    const { head, body, title } = read(page)
+    document.head.append(...head.querySelectorAll('[data-live]'))
     document.body.replaceWith(document.adoptNode(body))
     document.title = title
     start()

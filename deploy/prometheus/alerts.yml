@@ -1,5 +1,5 @@
 # Alert rules for Prometheus. The names and labels are those of /metrics: see docs/operations/monitoring.md.
-# Each rule counts an election once per `namespace` and `job`.
+# Each rule counts an election, a scheduled job or a spread once per `namespace` and `job`.
 groups:
   - name: mandate-elections
     rules:
@@ -9,7 +9,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Election {{ $labels.election }} has no known leader
-          description: The election is vacant, or its backend does not answer. `mandate status {{ $labels.election }}` says which.
+          description: The election is vacant, nothing is stored under that name, or the backend does not answer. `mandate status {{ $labels.election }}` says which.
       - alert: MandateTwoLeaders
         # The processes are scraped one after the other, so a hand-over can show two leaders for one scrape.
         expr: sum by (namespace, job, name) (leader_election_master_status) > 1
@@ -43,6 +43,46 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: '{{ $labels.instance }} gets too little processor time to renew its lease reliably'
+  - name: mandate-jobs-and-spreads
+    rules:
+      - alert: MandateJobFailing
+        # The wait lets a retry, or the next tick of a frequent job, repair it first.
+        expr: max by (namespace, job, name, job_name) (mandate_job_health{state="failing"}) == 1
+        for: 5m
+        labels: { severity: critical }
+        annotations:
+          summary: The latest run of job {{ $labels.job_name }} failed, was interrupted or was missed
+          description: This fires until the job succeeds or is paused. `mandate status {{ $labels.name }}` shows the error, and how to run it again.
+      - alert: MandateJobOverdue
+        # The metric has already waited for two minutes.
+        expr: max by (namespace, job, name, job_name) (mandate_job_health{state="overdue"}) == 1
+        labels: { severity: critical }
+        annotations:
+          summary: Job {{ $labels.job_name }} hangs, or no replica has begun its tick
+          description: '`mandate status {{ $labels.name }}` says which, and what helps.'
+      - alert: MandateSpreadFailing
+        expr: max by (namespace, job, spread) (mandate_spread_health{state="failing"}) == 1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: Keys of spread {{ $labels.spread }} keep failing
+          description: '`mandate status {{ $labels.spread }}` shows the replicas, some of the keys, and their errors.'
+      - alert: MandateSpreadUnled
+        # One failing key makes the spread `failing`, which must not hide keys that nobody leads.
+        expr: >-
+          max by (namespace, job, spread) (mandate_spread_health{state="overdue"} or mandate_spread_unled_keys) > 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: Keys of spread {{ $labels.spread }} have no leader
+          description: Its replicas may be down, or may not know these keys. `mandate status {{ $labels.spread }}` says which.
+      - alert: MandateObserverBlind
+        expr: max by (namespace, job, name) (mandate_observer_up) == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The observer of {{ $labels.name }} cannot read the store
+          description: No alert for its jobs or its spread can fire meanwhile. `mandate doctor` finds the cause.
   - name: mandate-peers
     rules:
       - alert: MandatePeerWithoutQuorum

@@ -146,7 +146,9 @@ class ReplicaJobs implements Jobs {
   readonly metrics: Jobs['metrics'] = async () => {
     const { name } = this.#settings
     this.#closed.signal.throwIfAborted()
-    return prometheusText(jobMetrics(name, await readJobs(this.#shared.backend, name, this.#closed.signal)))
+    const { backend } = this.#shared
+    const records = await readJobs(backend, name, this.#closed.signal)
+    return prometheusText(jobMetrics(name, records, backend.env.clock.wallMs()))
   }
 
   readonly forget: Jobs['forget'] = async (job) => {

@@ -1,9 +1,16 @@
 /** Prometheus metrics of jobs. They come from the records, so all replicas agree and a restart resets nothing. */
+import { healthSamples } from '../observability/health-state.ts'
 import { gauge, type Labels, type MetricFamily } from '../observability/prometheus-text.ts'
+import { jobHealth } from './job-health.ts'
 import type { JobRecord } from './record.ts'
 import { durationOf, OUTCOMES } from './stored-job.ts'
 
-export function jobMetrics(name: string, records: readonly JobRecord[]): readonly MetricFamily[] {
+/** `readAt` is when the records were read, in ms since 1970. */
+export function jobMetrics(
+  name: string,
+  records: readonly JobRecord[],
+  readAt: number,
+): readonly MetricFamily[] {
   if (records.length === 0) return []
   // Prometheus reserves the label `job` for the scrape target.
   const labelsOf = ({ job }: JobRecord): Labels => ({ name, job_name: job })
@@ -14,14 +21,19 @@ export function jobMetrics(name: string, records: readonly JobRecord[]): readonl
     })
   return [
     gauge(
+      'mandate_job_health',
+      'Whether the job is fine, paused, failing or overdue, with 1 for the current state.',
+      records.flatMap((record) => healthSamples(labelsOf(record), jobHealth(record, readAt))),
+    ),
+    gauge(
       'mandate_job_last_success_timestamp_seconds',
       'When the latest successful run ended.',
       seconds((record) => record.lastSuccessAt),
     ),
     gauge(
       'mandate_job_next_tick_timestamp_seconds',
-      'When the next tick is due. A time in the past means that the job is overdue.',
-      seconds((record) => record.nextTick),
+      'When the next tick is due, unless the job is paused.',
+      seconds((record) => (record.pausedAt === null ? record.nextTick : null)),
     ),
     gauge(
       'mandate_job_last_duration_seconds',

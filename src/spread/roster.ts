@@ -8,7 +8,7 @@ import { decodeSeat } from './seat-report.ts'
 import { TaskSet } from './task-set.ts'
 
 /** How many seats above the highest taken one are watched for newcomers. */
-const LOOK_AHEAD = 4
+export const LOOK_AHEAD = 4
 const CLEAR_AGAIN_MS = 100
 
 interface Member {

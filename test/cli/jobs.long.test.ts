@@ -5,6 +5,7 @@ import { local } from '../../src/backends/local.ts'
 import { createElection } from '../../src/index.ts'
 import { createJobs } from '../../src/jobs/index.ts'
 import { peerTable } from '../integration/loopback.ts'
+import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { Stage, until } from './processes.ts'
 
 let stage: Stage
@@ -98,7 +99,7 @@ it('status shows the election named like a group of jobs only while it is in use
   await jobs.close()
   expect(await stage.finish(['status', 'shop'], env)).toMatchObject({
     code: 0,
-    stdout: expect.stringMatching(/^backend: .*\nJOB .*\nreport .*\n$/),
+    stdout: expect.stringMatching(/^backend: .*\nno problems\n\nJOB .*\nreport .*\n$/),
   })
   const json = await stage.finish(['status', 'shop', '--json'], env)
   expect(JSON.parse(json.stdout)).toMatchObject({ elections: [{ name: 'shop', state: 'vacant' }] })
@@ -106,8 +107,35 @@ it('status shows the election named like a group of jobs only while it is in use
   const election = createElection({ name: 'shop', backend: local({ folder }) })
   try {
     await election.campaign()
-    expect((await stage.finish(['status', 'shop'], env)).stdout).toMatch(/^shop .* led .*\n\nJOB /m)
+    expect((await stage.finish(['status', 'shop'], env)).stdout).toMatch(
+      /^report .*\n\nELECTION .*\nshop .* led /m,
+    )
   } finally {
     await election.close()
   }
+})
+
+it('status begins with the problems and their commands, and --check turns them into exit code 1', async () => {
+  const backend = local({ folder })
+  await storePastJobs(backend, 'shop', [
+    { job: 'cleanup', runs: '..', agoMs: HOUR_MS },
+    { job: "Ann's report", runs: '.x', agoMs: 5 * HOUR_MS },
+  ])
+  const { code, stdout } = await stage.finish(['status', 'shop'], env)
+  expect(code).toBe(0)
+  expect(stdout).toMatch(
+    /^! .* failed 5 h ago .*SMTP timeout\n.*\n +mandate job trigger shop 'Ann'\\''s report'\n\nJOB .*\nAnn/m,
+  )
+  const check = (...args: string[]) => stage.finish(['status', '--check', ...args], env)
+  const failed = await check('shop', '--json')
+  expect([failed.code, JSON.parse(failed.stdout)]).toMatchObject([
+    1,
+    { problems: [{ kind: 'job' }], jobs: [{ health: { state: 'failing' } }, { health: { state: 'fine' } }] },
+  ])
+  const jobs = createJobs({ name: 'shop', backend })
+  await jobs.pause("Ann's report")
+  await jobs.close()
+  expect(await check('shop')).toMatchObject({ code: 0 })
+  expect(await check('shopp')).toMatchObject({ code: 1, stdout: expect.stringContaining('prefix') })
+  expect(await check()).toMatchObject({ code: 64 })
 })

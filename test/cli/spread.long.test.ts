@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { fenceHeaders, fenceOf, fileFenceStore, httpGuard } from '../../src/fencing/index.ts'
 import { raft } from '../../src/backends/raft.ts'
+import { createJobs } from '../../src/jobs/index.ts'
 import { createSpread } from '../../src/spread/index.ts'
 import type { KeyLeadership, Spread } from '../../src/spread/index.ts'
 import { tenants } from '../support/spread-world.ts'
@@ -15,12 +16,13 @@ const keys = tenants(20)
 let cluster: Cluster
 let servers: Record<'peer' | 'observer', Mandate>
 let spreads: Spread[] = []
+let peers: Record<string, string>
 
 beforeAll(async () => {
   cluster = await Cluster.plan(stage)
   const [peer] = peerIds.map((id) => cluster.peer(id, '--http', '127.0.0.1:0', '--json'))
   const addresses = cluster.url.replace('raft://', '').split(',')
-  const peers = Object.fromEntries(addresses.map((address) => address.split('@') as [string, string]))
+  peers = Object.fromEntries(addresses.map((address) => address.split('@') as [string, string]))
   spreads = ['web-1', 'web-2'].map((id) => {
     const backend = raft({ peers, onBackgroundFailure: () => undefined })
     const spread = createSpread({ name: 'tenants', backend, candidate: { id }, settleMs: 0 })
@@ -57,6 +59,18 @@ test.each(['peer', 'observer'] as const)('/ui and /metrics of the %s show the sh
     .toContain('mandate_spread_replica_keys{spread="tenants",replica="web-1"} 10')
   await expect.poll(() => page('/ui')).toContain('50%')
   expect(await page('/ui')).not.toContain('.spread.')
+})
+
+test('status without a name and the page of a peer find a failed job that holds no election', async () => {
+  const jobs = createJobs({ name: 'nightly', backend: raft({ peers, onBackgroundFailure: () => undefined }) })
+  await expect(jobs.run('report', 0, () => Promise.reject(new Error('no paper')))).rejects.toThrow('no paper')
+  await jobs.close()
+  const { code, stdout } = await cluster.ask('status', '--check')
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/^nightly +report .* failed .*no paper$/m)])
+  const { url } = JSON.parse(servers.peer.stdout) as { readonly url: string }
+  await expect
+    .poll(async () => (await fetch(`${url}/ui`)).text())
+    .toContain('<title>1 problem: report failed<')
 })
 
 test('a guard refuses the former leader of a key', async () => {

@@ -79,7 +79,7 @@ test('an operator signs in with the token, and the leader that is asked to resig
     .waitFor()
   await page.reload()
   await page
-    .getByRole('row', { name: /^billing web-1/ })
+    .getByRole('row', { name: /^billing led web-1/ })
     .first()
     .waitFor()
 })

@@ -31,7 +31,7 @@ test("the panel follows a job without a reload, and its error's text stays text"
 
   const error = new Error('</table><h1 id="gateway">502 Bad Gateway</h1> &amp;')
   await expect(jobs.run('report', 2000, () => Promise.reject(error))).rejects.toBe(error)
-  await page.getByRole('cell', { name: error.message, exact: true }).waitFor()
+  await page.getByRole('table').getByText(error.message, { exact: true }).waitFor()
   expect(await page.locator('#gateway').count()).toBe(0)
   expect(problems).toEqual([])
   const metrics = await (await fetch(`${url}/metrics`)).text()

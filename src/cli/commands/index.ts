@@ -131,10 +131,16 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'status [name]',
     group: 'inspect',
-    summary: 'show the cluster and its elections; exit 1 without a quorum, 69 if the backend is unreachable',
+    summary:
+      'show problems, jobs, spreads and elections; exit 1 without a quorum, 69 if the backend is unreachable',
     takesElection: true,
-    settings: [statusSettings.wait, backend, config, json],
-    examples: ['mandate status', 'mandate status billing --json', 'mandate status --wait 1m'],
+    settings: [statusSettings.check, statusSettings.wait, backend, config, json],
+    examples: [
+      'mandate status',
+      'mandate status jobs --check',
+      'mandate status billing --json',
+      'mandate status --wait 1m',
+    ],
     load: async () => (await import('./status.ts')).status,
   },
   {

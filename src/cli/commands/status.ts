@@ -1,21 +1,19 @@
-/** `mandate status [NAME]`: the cluster and its elections, from the answers of all peers. */
+/** `mandate status [NAME]`: what is wrong, and the state of the cluster with its elections, jobs and spreads. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { createElection, isMandateError } from '../../index.ts'
-import type { JobRecord } from '../../jobs/record.ts'
 import { version } from '../../version.ts'
-import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
-import type { PeerReport, StatusReport } from '../diagnosis/cluster-report.ts'
+import { memosIn, refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
+import type { StatusReport } from '../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../diagnosis/election-reports.ts'
 import type { CommandContext } from '../config/command.ts'
 import { wantsJson, settingsOf } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { paletteFor } from '../terminal/colour.ts'
-import { printable } from '../../input/control-characters.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
-import { checkElectionName, holdsPassword } from '../config/election-name.ts'
-import { exitCode } from '../terminal/exit-codes.ts'
+import { checkElectionName } from '../config/election-name.ts'
+import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { listedElections } from '../diagnosis/listed-elections.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
@@ -26,16 +24,13 @@ import {
   askedServers,
   backendType,
   leaderJson,
-  markOf,
   openReader,
   silence,
 } from '../diagnosis/read-only-backend.ts'
-import { jobsInStatus, jobTable } from '../diagnosis/job-reports.ts'
-import { spreadTable, withSpreads, type StatusWithSpreads } from '../diagnosis/spread-status.ts'
-import { hideSecrets } from '../../input/secrets.ts'
+import { problemsIn } from '../diagnosis/problems.ts'
+import { canList, findingsOf, isEmpty, withSpreads } from '../diagnosis/status-findings.ts'
+import { statusText, troubleOf } from '../diagnosis/status-text.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
-import { table } from '../terminal/table.ts'
-import { isOutage } from '../../errors/kinds.ts'
 import { kindOf } from '../../errors.ts'
 import { statusSettings } from '../operator/settings.ts'
 
@@ -43,18 +38,22 @@ import { statusSettings } from '../operator/settings.ts'
 const pauseMs = 250
 
 export async function status(given: CommandContext): Promise<number> {
-  const { context, waitMs } = readWait(given)
+  const { context, waitMs, isCheck } = readSettings(given)
   const [name] = context.operands
   if (name !== undefined) checkElectionName(name)
   const backend = await openReader(context, waitMs)
   try {
+    if (isCheck && name === undefined && !canList(backend))
+      throw new UsageError('This backend cannot list its elections, so --check needs a name.')
     const look = (): Promise<Found> => lookAt(context, backend, name)
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
     const { noQuorum } = found
     const report = await withSpreads(found.report, backend, name)
-    const jobs = await jobsInStatus(report, backend, name)
-    if (wantsJson(context)) printJson('status', version, { ...report, jobs })
-    else printReport(report, jobs, backend.listElections !== undefined)
+    const findings = await findingsOf(report, backend, name, found.memos)
+    const problems = problemsIn(findings)
+    const jobs = findings.jobs.length === 0 ? undefined : findings.jobs
+    if (wantsJson(context)) printJson('status', version, { ...report, jobs, problems })
+    else print(statusText(findings, problems, paletteFor(1, process.env)))
     // The table shows the reasons of single peers in its column PROBLEM.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
@@ -72,7 +71,8 @@ export async function status(given: CommandContext): Promise<number> {
       return exitCode.negative
     }
     const refusal = refusalOfCandidates(report)
-    if (refusal === undefined) return exitCodeFor(report)
+    if (refusal === undefined)
+      return exitCodeFor(report, isCheck && (problems.length > 0 || isEmpty(findings)))
     tell(refusal)
     return exitCode.negative
   } finally {
@@ -91,18 +91,22 @@ function tellIfDrained({ env }: CommandContext): void {
 }
 
 /** `--wait` has an optional value, and here it is not the setting of `run`. */
-function readWait(given: CommandContext): {
+function readSettings(given: CommandContext): {
   readonly context: CommandContext
   readonly waitMs: number | undefined
+  readonly isCheck: boolean
 } {
   const { wait: _wait, ...flags } = given.flags
-  return { context: { ...given, flags }, waitMs: settingsOf(statusSettings, given).wait }
+  const { wait, check } = settingsOf(statusSettings, given)
+  return { context: { ...given, flags }, waitMs: wait, isCheck: check === true }
 }
 
 interface Found {
   /** Some elections did not fit the answer of a peer. */
   readonly isCut?: boolean
   readonly report: StatusReport
+  /** The elections that have a memo, as far as the backend lists them. */
+  readonly memos: readonly string[]
   readonly noQuorum?: string | undefined
   /** What keeps the next peer from being restarted. */
   readonly missing: readonly string[]
@@ -118,7 +122,7 @@ async function lookAt(
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
   const isCut = view.answers.some(({ hasMoreElections }) => hasMoreElections)
-  return { report, noQuorum, isCut, missing: report.cluster?.missing ?? [] }
+  return { report, memos: memosIn(view), noQuorum, isCut, missing: report.cluster?.missing ?? [] }
 }
 
 /** Reports on stderr what is missing, whenever that changes. */
@@ -134,13 +138,14 @@ async function lookUntilComplete(look: () => Promise<Found>, waitMs: number): Pr
   }
 }
 
-function exitCodeFor({ backend, cluster }: StatusReport): number {
+function exitCodeFor({ backend, cluster }: StatusReport, hasFailedCheck: boolean): number {
   if (!backend.reachable) return exitCode.unreachable
-  return cluster === null || cluster.quorum.ok ? exitCode.done : exitCode.negative
+  return hasFailedCheck || cluster?.quorum.ok === false ? exitCode.negative : exitCode.done
 }
 
 interface Answer {
   readonly elections?: readonly ElectionReport[]
+  readonly memos?: readonly string[]
   readonly hasMore?: boolean
   readonly problem?: unknown
 }
@@ -172,7 +177,7 @@ async function lookAtStore(
     elections: asked.elections ?? [],
   }
   const missing = problem === null ? [] : [`the backend ${troubleOf(report.backend)} (${problem})`]
-  return { report, missing, isCut: asked.hasMore === true }
+  return { report, memos: asked.memos ?? [], missing, isCut: asked.hasMore === true }
 }
 
 async function listed(
@@ -239,111 +244,9 @@ function bareReport(
   }
 }
 
-function troubleOf({ problemKind = 'unavailable' }: StatusReport['backend']): string {
-  return isOutage(problemKind) ? 'does not answer' : 'cannot be used'
-}
-
 /** The innermost cause. */
 function reasonOf(problem: unknown): string {
   let error = problem
   while (error instanceof Error && isMandateError(error.cause)) error = error.cause
   return readable(error)
-}
-
-function printReport(
-  report: StatusWithSpreads,
-  jobs: readonly JobRecord[] | undefined,
-  canList: boolean,
-): void {
-  const { cluster, spreads, backend } = report
-  const palette = paletteFor(1, process.env)
-  if (cluster === null)
-    print(
-      printable(
-        `backend: ${backend.type}, ${backend.reachable ? 'answers' : `${troubleOf(backend)}: ${backend.problem}`}`,
-      ),
-    )
-  else {
-    const { quorum } = cluster
-    const enough = backend.guarantee === 'advisory' ? 'needs no quorum' : 'quorum'
-    const state = quorum.ok ? palette.green(enough) : palette.red('no quorum')
-    const isRaft = backend.type === 'raft'
-    const term = isRaft ? `, term ${cluster.term}` : ''
-    print(
-      `cluster ${printable(cluster.id)}: ${state}, ${quorum.reachable} of ${cluster.peers.length} peers answer${term}\n`,
-    )
-    print(peerTable(cluster.peers, isRaft))
-    print('')
-  }
-  // Each job has its own election, so the one that is named like the group is normally unused.
-  const elections = jobs === undefined ? report.elections : report.elections.filter(isInUse)
-  const tables: string[] = []
-  if (spreads !== undefined) tables.push(spreadTable(spreads))
-  if (elections.length > 0) tables.push(electionTable(elections))
-  if (jobs !== undefined) tables.push(jobTable(jobs, report.at))
-  if (tables.length > 0) print(tables.join('\n\n'))
-  else if (cluster !== null)
-    print(cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum')
-  else if (backend.reachable)
-    print(
-      canList
-        ? 'no elections'
-        : 'this backend cannot list its elections: pass a name, as in `mandate status billing`',
-    )
-}
-
-function isInUse({ state, waiting }: ElectionReport): boolean {
-  return state !== 'vacant' || waiting.length > 0
-}
-
-/** Only peers of Raft have a role and an index. */
-function peerTable(peers: readonly PeerReport[], isRaft: boolean): string {
-  const ofRaft = (...cells: string[]) => (isRaft ? cells : [])
-  return table(
-    ['PEER', 'ADDRESS', ...ofRaft('ROLE'), 'HEARD', ...ofRaft('APPLIED'), 'LOG', 'PROBLEM'],
-    peers.map((peer) => [
-      // At an address where no replica answers nobody knows its id.
-      peer.id === peer.address ? '-' : peer.id,
-      peer.address,
-      ...ofRaft(peer.role),
-      ago(peer.lastHeardMs),
-      ...ofRaft(peer.appliedIndex ?? '-'),
-      size(peer.logBytes),
-      peer.problem ?? '',
-    ]),
-  )
-}
-
-function electionTable(elections: readonly ElectionReport[]): string {
-  return table(
-    ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
-    elections.map((election) => [
-      holdsPassword(election.name) ? hideSecrets(election.name) : election.name,
-      election.leader?.id ?? '-',
-      election.leader === null ? '-' : markOf(election.leader),
-      election.state,
-      election.exclusivity,
-      span(election.heldMs),
-      span(election.expiresInMs),
-      election.waiting.map(({ id }) => id).join(', ') || '-',
-      election.lastReason ?? '-',
-    ]),
-  )
-}
-
-function span(ms: number | null): string {
-  if (ms === null) return '-'
-  if (ms < 10_000) return `${(ms / 1000).toFixed(1)} s`
-  const seconds = Math.round(ms / 1000)
-  if (seconds < 120) return `${seconds} s`
-  return seconds < 7200 ? `${Math.round(seconds / 60)} min` : `${Math.round(seconds / 3600)} h`
-}
-
-function ago(ms: number | null): string {
-  return ms === null ? '-' : `${Math.round(ms)} ms ago`
-}
-
-function size(bytes: number | null): string {
-  if (bytes === null) return '-'
-  return bytes < 1024 * 1024 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 / 1024).toFixed(1)} MiB`
 }

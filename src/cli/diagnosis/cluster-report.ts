@@ -67,6 +67,11 @@ export function bestView({ answers }: ClusterView): PeerStatus | undefined {
   return ranked[0]
 }
 
+/** The elections for which any peer keeps a memo. */
+export function memosIn({ answers }: ClusterView): readonly string[] {
+  return [...new Set(answers.flatMap(({ memos = [] }) => memos))]
+}
+
 export function reportOf(
   backend: EmbeddedBackend<Guarantee>,
   view: ClusterView,
@@ -238,7 +243,7 @@ export function refusalOfCandidates({ cluster }: StatusReport): string | undefin
 }
 
 /** Two clusters with one name may both have a leader. Undefined: there is one cluster. */
-export function rivalryIn({ cluster }: StatusReport): string | undefined {
+export function rivalryIn({ cluster }: Pick<StatusReport, 'cluster'>): string | undefined {
   const [newest, ...others] = cluster?.rivals ?? []
   if (newest === undefined || others.length === 0) return undefined
   return (

@@ -1,87 +1,105 @@
-/** The scheduled jobs of a name, as `status` and `/ui` show them. */
+/** Finds and judges the scheduled jobs that `status`, `/ui` and the metrics show. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { isMandateError } from '../../errors.ts'
+import { jobHealth, type JobHealth } from '../../jobs/job-health.ts'
 import { hasMemo } from '../../jobs/memos.ts'
 import { readJob, readJobs } from '../../jobs/read-jobs.ts'
 import type { JobRecord } from '../../jobs/record.ts'
 import { durationOf } from '../../jobs/stored-job.ts'
+import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
-import { readable } from '../terminal/error-text.ts'
-import { tell } from '../terminal/streams.ts'
-import { table } from '../terminal/table.ts'
-import type { StatusReport } from './cluster-report.ts'
 import { answerLimitOf } from './read-only-backend.ts'
 
-export const JOB_COLUMNS = [
-  'Job',
-  'Tick',
-  'Outcome',
-  'Replica',
-  'Duration',
-  'Last success',
-  'Next tick',
-  'Error',
-]
+const NAMES_AT_ONCE = 20
+
+export interface JobReport extends JobRecord {
+  /** As given to `createJobs` or `mandate run`. */
+  readonly name: string
+  /** Whether it is a command of `mandate run --once-per`, which `mandate job` cannot control. */
+  readonly isCommand: boolean
+  readonly health: JobHealth
+}
 
 /** The record of `run --once-per`, and those of `createJobs`. @throws if the store does not answer */
-export async function jobsOf(backend: Backend<Guarantee>, name: string): Promise<readonly JobRecord[]> {
+export async function jobsOf(backend: Backend<Guarantee>, name: string): Promise<readonly JobReport[]> {
   if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory') return []
   const signal = timeLimit(answerLimitOf(backend))
   const [command, listed = []] = await Promise.all([
     readJob(backend, name, signal).catch(ignoreRefusal),
     readJobs(backend, name, signal).catch(ignoreRefusal),
   ])
-  return command === undefined ? listed : [command, ...listed]
+  const nowMs = backend.env.clock.wallMs()
+  return (command === undefined ? listed : [command, ...listed]).map((record) => ({
+    ...record,
+    name,
+    isCommand: record === command,
+    health: jobHealth(record, nowMs),
+  }))
 }
 
-/** Undefined if there are none. A failure only draws a warning, because the rest of the status is still valid. */
-export async function jobsInStatus(
-  report: StatusReport,
+/** The jobs of all these names. @throws if the store does not answer */
+export async function allJobsOf(
   backend: Backend<Guarantee>,
-  name: string | undefined,
-): Promise<readonly JobRecord[] | undefined> {
-  if (name === undefined || !report.backend.reachable || report.cluster?.quorum.ok === false) return undefined
-  try {
-    const jobs = await jobsOf(backend, name)
-    return jobs.length === 0 ? undefined : jobs
-  } catch (error) {
-    tell(`the records of jobs could not be read: ${readable(error)}`)
-    return undefined
+  names: readonly string[],
+): Promise<readonly JobReport[]> {
+  const jobs: (readonly JobReport[])[] = []
+  for (let at = 0; at < names.length; at += NAMES_AT_ONCE) {
+    const reads = names.slice(at, at + NAMES_AT_ONCE).map((name) => jobsOf(backend, name))
+    jobs.push(...(await Promise.all(reads)))
   }
+  return jobs.flat()
 }
 
-export function jobTable(jobs: readonly JobRecord[], nowMs: number): string {
-  const head = JOB_COLUMNS.map((column) => column.toUpperCase())
-  const rows = jobs.map((record) => jobCells(record, nowMs).map((cell) => cell || '-'))
-  return table(head, rows)
+/** The names that may have jobs, given the elections that have a memo. Between ticks a job has no other trace. */
+export function jobNamesIn(memos: readonly string[]): readonly string[] {
+  const groups = new Set(memos.flatMap(ownersOf))
+  return [...new Set([...groups, ...memos.filter((memo) => ownersOf(memo).length === 0)])].toSorted()
 }
 
-/** The cells under `JOB_COLUMNS`. They hold users' text, and are empty where nothing is known. */
-export function jobCells(record: JobRecord, nowMs: number): readonly string[] {
-  const { job, tick, outcome, attempt, replica, lastSuccessAt, nextTick, error } = record
-  return [
-    job,
-    timeText(tick),
-    attempt > 1 ? `${outcome} (attempt ${attempt})` : (outcome ?? ''),
-    replica ?? '',
-    durationText(durationOf(outcome === 'running' ? { ...record, endedAt: nowMs } : record)),
-    timeText(lastSuccessAt),
-    timeText(nextTick),
-    error ?? '',
-  ]
+interface FoldedElection {
+  readonly name: string
+  readonly state: string
+  readonly waiting: readonly unknown[]
+}
+
+/** Leaves out the elections that these jobs use, and an unused one that merely has their name, unless that is `kept`. */
+export function withoutJobElections<E extends FoldedElection>(
+  elections: readonly E[],
+  jobs: readonly JobReport[],
+  kept?: string,
+): readonly E[] {
+  const names = new Set(jobs.map(({ name }) => name))
+  const groups = new Set(jobs.flatMap(({ name, isCommand }) => (isCommand ? [] : name)))
+  return elections.filter(({ name, state, waiting }) =>
+    names.has(name)
+      ? name === kept || state !== 'vacant' || waiting.length > 0
+      : !belongsToJobs(name, groups),
+  )
+}
+
+export function belongsToJobs(election: string, names: ReadonlySet<string>): boolean {
+  return ownersOf(election).some((name) => names.has(name))
+}
+
+/** Each NAME for which `election` has the form `NAME.jobs`, `NAME.jobs.*` or `NAME.job.*`. */
+function ownersOf(election: string): string[] {
+  return [...election.matchAll(/(?<=.)\.(?=job\.|jobs\.|jobs$)/g)].map(({ index }) =>
+    election.slice(0, index),
+  )
+}
+
+export function problemsFirst(jobs: readonly JobReport[]): readonly JobReport[] {
+  const rankOf = ({ health }: JobReport): number => (isWrong(health) ? 0 : health.state === 'paused' ? 1 : 2)
+  return jobs.toSorted((a, b) => rankOf(a) - rankOf(b))
+}
+
+/** How long the latest run took, or has been running, in ms. */
+export function runningTimeOf(record: JobRecord, nowMs: number): number | null {
+  return durationOf(record.outcome === 'running' ? { ...record, endedAt: nowMs } : record)
 }
 
 /** Most elections have no jobs, and their users were never granted access to the records. */
 function ignoreRefusal(error: unknown): undefined {
   if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
   throw error
-}
-
-function timeText(ms: number | null): string {
-  return ms === null ? '' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
-}
-
-function durationText(ms: number | null): string {
-  if (ms === null) return ''
-  return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 60_000)} min`
 }

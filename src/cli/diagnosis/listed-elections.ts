@@ -7,6 +7,7 @@ import { answerLimitOf, leaderJson } from './read-only-backend.ts'
 
 export interface ListedElections {
   readonly elections: readonly ElectionReport[]
+  readonly memos: readonly string[]
   readonly hasMore: boolean
 }
 
@@ -16,7 +17,7 @@ export async function listedElections(
   election?: string,
 ): Promise<ListedElections> {
   const list = await backend.listElections?.({ election, signal: timeLimit(answerLimitOf(backend)) })
-  if (list === undefined) return { elections: [], hasMore: false }
+  if (list === undefined) return { elections: [], memos: [], hasMore: false }
   const elections = list.elections.map(
     ({ name, leader, exclusivity, heldMs, expiresInMs, waiting }): ElectionReport => ({
       name,
@@ -29,5 +30,5 @@ export async function listedElections(
       lastReason: null,
     }),
   )
-  return { elections, hasMore: list.hasMore }
+  return { elections, memos: list.memos ?? [], hasMore: list.hasMore }
 }

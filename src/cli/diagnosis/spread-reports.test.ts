@@ -27,9 +27,11 @@ test('the elections of a spread become one report, which counts what is really l
     { id: '<b>', keys: 0, slots: 0 },
     { id: 'a', keys: 8, slots: 2 },
   ]
-  expect(foldSpreads(listed)).toEqual({
+  expect(foldSpreads(listed)).toMatchObject({
     elections: [led('billing', 'a')],
-    spreads: [{ name: 'tenants', planner: 'a', keys: 10, unledKeys: 2, replicas }],
+    spreads: [
+      { name: 'tenants', planner: 'a', keys: 10, unledKeys: 2, replicas, health: { state: 'overdue' } },
+    ],
   })
 })
 
@@ -59,6 +61,25 @@ test('a spread can be read by its name from a store that lists nothing', async (
   expect(await read('tenants')).toMatchObject([
     { keys: 6, unledKeys: 0, replicas: [{ keys: 3 }, { keys: 3 }] },
   ])
+  expect(await read('tenants')).toMatchObject([{ health: { state: 'fine' } }])
   expect(await read('billing')).toEqual([])
   expect(await read('x'.repeat(253))).toEqual([])
+})
+
+test('a replica that has stepped aside is found beyond the seats of the plan, with its errors', async () => {
+  const world = new SpreadWorld(tenants(6))
+  await world.start(1)
+  const { spread } = world.add({ work: () => Promise.reject(new Error('no secret')), onError: () => 'retry' })
+  await world.cluster.run(spread.joined)
+  await world.cluster.until(() => !spread.state.isJoined)
+  await world.untilAllLed()
+  const [report] = await world.cluster.run(spreadsNamed(world.cluster.process('operator').backend, 'tenants'))
+  expect(report).toMatchObject({
+    unledKeys: 0,
+    replicas: [
+      { id: 'r0', keys: 6, steppedAside: false },
+      { id: 'r1', keys: 0, steppedAside: true },
+    ],
+    health: { state: 'failing', reason: expect.stringMatching(/r1 stepped aside.*no secret$/) },
+  })
 })

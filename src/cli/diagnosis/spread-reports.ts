@@ -3,9 +3,14 @@ import type { Backend, Guarantee, Metadata } from '../../contract/backend.ts'
 import { spreadElectionName, spreadOfElection } from '../../contract/spread-names.ts'
 import type { SpreadPart } from '../../contract/spread-names.ts'
 import { createElection } from '../../election/election.ts'
+import { FINE, healthSamples } from '../../observability/health-state.ts'
+import type { Health } from '../../observability/health-state.ts'
 import { gauge } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
 import { decodePlan, isMember, SEAT_COUNT } from '../../spread/plan.ts'
+import { LOOK_AHEAD } from '../../spread/roster.ts'
+import { decodeSeat } from '../../spread/seat-report.ts'
+import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
 import { answerLimitOf } from './read-only-backend.ts'
 
@@ -15,8 +20,22 @@ export interface SpreadReport {
   readonly planner: string | null
   readonly keys: number | null
   readonly unledKeys: number | null
-  /** What each replica really leads, which may lag behind the plan. */
-  readonly replicas: readonly { readonly id: string; readonly keys: number | null; readonly slots: number }[]
+  readonly failingKeys: number
+  readonly replicas: readonly ReplicaReport[]
+  readonly health: Health
+}
+
+export interface ReplicaReport {
+  readonly id: string
+  /** What it really leads, which may lag behind the plan. */
+  readonly keys: number | null
+  readonly slots: number
+  /** How many of its keys keep failing. */
+  readonly failingKeys: number
+  /** A few of them, or of the keys that made it step aside. */
+  readonly examples: readonly KeyFailure[]
+  /** True from when it gave its keys away because they all failed, until keys have run there again. */
+  readonly steppedAside: boolean
 }
 
 type KnownLeader = { readonly id: string; readonly metadata: Metadata } | null
@@ -57,20 +76,29 @@ export async function spreadsNamed(
     leaders.set(part, leader)
     return leader
   }
+  // A replica that has stepped aside keeps its seat, but the plan does not list it.
+  const readSeats = async (from: number, highest: number): Promise<void> => {
+    const length = Math.min(SEAT_COUNT, highest + 1 + LOOK_AHEAD) - from
+    const found = await Promise.all(Array.from({ length }, (_, at) => read(`seat.${from + at}`)))
+    const last = found.findLastIndex((leader) => leader !== null)
+    if (last !== -1 && from + last > highest) await readSeats(from + length, from + last)
+  }
   try {
     // Most names are not spreads, and the store may refuse the longer name or the access to it.
     const planner = await read('plan').catch(() => null)
     if (planner === null) return []
     const { seats = [], weights = [] } = decodePlan(planner.metadata) ?? {}
     const slots = [...weights.keys()].filter((slot) => weights[slot] !== 0)
-    await Promise.all([
-      ...seats.map((seat) => read(`seat.${seat}`)),
-      ...slots.map((slot) => read(`slot.${slot}`)),
-    ])
+    await Promise.all([readSeats(0, Math.max(0, ...seats)), ...slots.map((slot) => read(`slot.${slot}`))])
     return [spreadReport(name, (part) => leaders.get(part) ?? null)]
   } finally {
     await Promise.all(opened.map((election) => election.close()))
   }
+}
+
+/** A spread that was there, and of which nothing is left. */
+export function vanishedSpread(name: string): SpreadReport {
+  return spreadReport(name, () => null)
 }
 
 function spreadReport(name: string, leaderOf: (part: SpreadPart) => KnownLeader): SpreadReport {
@@ -78,39 +106,51 @@ function spreadReport(name: string, leaderOf: (part: SpreadPart) => KnownLeader)
   const weights = decodePlan(planner?.metadata ?? {})?.weights
   const owners = Array.from({ length: SLOT_COUNT }, (_, slot) => leaderOf(`slot.${slot}`)?.id)
   const seated = Array.from({ length: SEAT_COUNT }, (_, seat) => leaderOf(`seat.${seat}`))
-  const members = seated.flatMap((leader) => (leader !== null && isMember(leader) ? [leader.id] : []))
-  const ids = new Set([...members, ...owners.filter((id) => id !== undefined)])
+  const members = new Map(
+    seated.flatMap((leader) => (leader !== null && isMember(leader) ? [[leader.id, leader.metadata]] : [])),
+  )
+  const ids = new Set([...members.keys(), ...owners.filter((id) => id !== undefined)])
   const keysOf = (id: string | undefined): number | null =>
     weights?.reduce((sum, weight, slot) => sum + (owners[slot] === id ? weight : 0), 0) ?? null
-  return {
+  const replicas = [...ids].toSorted().map((id) => {
+    const { failingKeys, examples, aside } = decodeSeat(members.get(id) ?? {})
+    const slots = owners.filter((owner) => owner === id).length
+    return { id, keys: keysOf(id), slots, failingKeys, examples, steppedAside: aside !== null }
+  })
+  const facts = {
     name,
     planner: planner?.id ?? null,
     keys: weights?.reduce((sum, weight) => sum + weight, 0) ?? null,
     unledKeys: keysOf(undefined),
-    replicas: [...ids]
-      .toSorted()
-      .map((id) => ({ id, keys: keysOf(id), slots: owners.filter((owner) => owner === id).length })),
+    failingKeys: replicas.reduce((sum, { failingKeys }) => sum + failingKeys, 0),
+    replicas,
   }
+  return { ...facts, health: spreadHealth(facts) }
 }
 
-export const SPREAD_COLUMNS = ['Spread', 'Replica', 'Keys', 'Share', 'Slots', 'Note']
+function spreadHealth({ keys, unledKeys, failingKeys, replicas }: Omit<SpreadReport, 'health'>): Health {
+  const broken = replicas.find(({ steppedAside }) => steppedAside)
+  const failing = broken ?? replicas.find((replica) => replica.failingKeys > 0)
+  if (failing !== undefined) {
+    const { id, examples } = failing
+    const what =
+      broken === undefined
+        ? `cannot run ${failingKeys} of ${keys ?? 'its'} keys`
+        : `has a broken replica: ${id} stepped aside after all its keys failed`
+    const [example] = examples
+    const which =
+      example && `${failingKeys === 1 ? ',' : ', such as'} '${example.key}' on ${id}: ${example.error}`
+    return { state: 'failing', reason: what + (which ?? '') }
+  }
+  if (unledKeys === null) return { state: 'overdue', reason: 'has no plan, so its replicas may all be down' }
+  return unledKeys === 0
+    ? FINE
+    : { state: 'overdue', reason: `has no leader for ${unledKeys} of ${keys} keys` }
+}
 
-/** The table of `status` and `/ui`: a row for each replica, and one for the keys that nobody leads. */
-export function spreadRows({ name, planner, keys: total, unledKeys, replicas }: SpreadReport): string[][] {
-  const count = (keys: number | null): string[] => [
-    String(keys ?? '-'),
-    keys === null || total === null || total === 0 ? '-' : `${Math.round((100 * keys) / total)}%`,
-  ]
-  const rows = replicas.map(({ id, keys, slots }) => [
-    name,
-    id,
-    ...count(keys),
-    String(slots),
-    id === planner ? 'planner' : '',
-  ])
-  if (unledKeys !== 0)
-    rows.push([name, '-', ...count(unledKeys), '-', unledKeys === null ? 'no plan' : 'not led'])
-  return rows
+/** In percent of all keys. */
+export function shareOf(keys: number | null, { keys: total }: SpreadReport): number | null {
+  return keys === null || total === null || total === 0 ? null : Math.round((100 * keys) / total)
 }
 
 export function spreadMetrics(spreads: readonly SpreadReport[]): readonly MetricFamily[] {
@@ -118,13 +158,20 @@ export function spreadMetrics(spreads: readonly SpreadReport[]): readonly Metric
   const unled = spreads.flatMap(({ name, unledKeys }) =>
     unledKeys === null ? [] : { labels: { spread: name }, value: unledKeys },
   )
-  const shares = spreads.flatMap(({ name, replicas }) =>
-    replicas.flatMap(({ id, keys }) =>
-      keys === null ? [] : { labels: { spread: name, replica: id }, value: keys },
-    ),
-  )
+  const byReplica = (field: 'keys' | 'failingKeys') =>
+    spreads.flatMap(({ name, replicas }) =>
+      replicas.flatMap(({ id, [field]: value }) =>
+        value === null ? [] : { labels: { spread: name, replica: id }, value },
+      ),
+    )
   return [
-    gauge('mandate_spread_replica_keys', 'Keys of a spread that each replica leads.', shares),
+    gauge(
+      'mandate_spread_health',
+      'Whether the spread is fine, failing or overdue, with 1 for the current state.',
+      spreads.flatMap(({ name, health }) => healthSamples({ spread: name }, health)),
+    ),
+    gauge('mandate_spread_replica_keys', 'Keys of a spread that each replica leads.', byReplica('keys')),
+    gauge('mandate_spread_failing_keys', 'Keys that keep failing on each replica.', byReplica('failingKeys')),
     gauge('mandate_spread_unled_keys', 'Keys of a spread that no replica leads.', unled),
   ]
 }

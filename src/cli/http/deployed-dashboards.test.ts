@@ -3,19 +3,25 @@ import { readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import { NO_CONTROLS, controlsOf } from '../../jobs/controls.ts'
+import { jobMetrics } from '../../jobs/metrics.ts'
+import { recordOf } from '../../jobs/record.ts'
+import { emptyRecord } from '../../jobs/stored-job.ts'
 import { ElectionMetrics } from '../../observability/election-metrics.ts'
 import { Counter } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
 import { PeerHealth } from '../diagnosis/peer-health.ts'
+import { spreadMetrics, vanishedSpread } from '../diagnosis/spread-reports.ts'
 import { commandMetrics } from '../commands/run/run-answers.ts'
 import { ElectionView } from '../commands/serve/election-view.ts'
 import { serveMetrics } from '../commands/serve/serve-metrics.ts'
+import { observerUp } from '../commands/serve/stored-work.ts'
 import { startHttp } from './start-http.ts'
 
 const read = (path: string): string =>
   readFileSync(new URL(`../../../deploy/${path}`, import.meta.url), 'utf8')
 
-/** The metrics of a process that runs a command and has a peer. */
+/** The metrics of a process that runs a command and has a peer, and those of an observer. */
 function metricsOfCommands(): readonly MetricFamily[] {
   const candidate = { id: 'a', leads: () => 7n, tokenScope: 's', remainingMs: () => 500 }
   const view = new ElectionView({ election: 'billing', exclusivity: 'time', metadata: {}, candidate })
@@ -50,6 +56,9 @@ function metricsOfCommands(): readonly MetricFamily[] {
     ...serveMetrics({ view, candidate, election, failures: new Counter(), streams: 0 }),
     ...commandMetrics({ election: 'billing' }, { starts: 1, isRunning: true }),
     ...peer.peerMetrics(),
+    ...jobMetrics('jobs', [recordOf(emptyRecord('report'), controlsOf(NO_CONTROLS, 'report'))], 0),
+    ...spreadMetrics([vanishedSpread('tenants')]),
+    observerUp('jobs', true),
   ]
 }
 

@@ -26,6 +26,12 @@ export const operatorSettings = {
 } satisfies SettingTable
 
 export const statusSettings = {
+  check: {
+    flag: '--check',
+    help: 'exit with code 1 if an election, job, spread or peer has a problem',
+    variable: null,
+    ...toggle,
+  },
   wait: {
     flag: '--wait [duration]',
     help: 'return once every peer answers and has caught up, so that the next one can be restarted; exit 75 if that takes longer (default: 2m); MANDATE_WAIT does not apply',

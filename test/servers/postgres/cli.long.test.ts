@@ -5,6 +5,7 @@ import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { freePorts } from '../../../src/cli/commands/demo/free-ports.ts'
 import { Stage, job, until } from '../../cli/processes.ts'
+import { HOUR_MS, storePastJobs } from '../../support/past-jobs.ts'
 import { selfSigned } from '../certificates.ts'
 import { PostgresServer } from '../postgres.ts'
 
@@ -64,6 +65,30 @@ it('status and the dashboard list all elections with their standbys, and transfe
   })
   expect(await stage.finish(['transfer', 'billing', '--to', '<b>'], env)).toMatchObject({ code: 0 })
   expect((await next).isValid()).toBe(true)
+})
+
+it('status without a name finds jobs by their records, and folds their elections away', async () => {
+  const backend = postgres({ database: server.url, prefix: 'morning', leaseMs: 60_000 })
+  onTestFinished(() => backend.close())
+  await storePastJobs(backend, 'shop', [
+    { job: 'report', runs: '.x', agoMs: 5 * HOUR_MS },
+    { job: 'export', runs: '.>', agoMs: HOUR_MS },
+  ])
+  await createElection({ name: 'cron.jobs', backend }).campaign()
+  // By the morning, the rows of vacant elections have been deleted.
+  await server.run(`DELETE FROM morning_election WHERE name = 'shop.jobs'`)
+  const env = { MANDATE_BACKEND: `${server.url}?prefix=morning` }
+  const { code, stdout } = await stage.finish(['status', '--check'], env)
+  expect(code).toBe(1)
+  expect(stdout.match(/mandate job .*/g)).toEqual([
+    'mandate job cancel shop export',
+    'mandate job trigger shop report',
+  ])
+  expect(stdout.match(/^\S+\.job\S*/gm)).toEqual(['cron.jobs'])
+  const withTypo = await stage.finish(['status', '--check'], {
+    MANDATE_BACKEND: `${server.url}?prefix=mourning`,
+  })
+  expect(withTypo).toMatchObject({ code: 1, stdout: expect.stringContaining('prefix') })
 })
 
 it('run waits for a database whose statements hang', async () => {

@@ -2,19 +2,12 @@
 import type { Backend } from '../../../contract/backend.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
 import type { Election } from '../../../index.ts'
-import { jobMetrics } from '../../../jobs/metrics.ts'
 import { ElectionMetrics } from '../../../observability/election-metrics.ts'
 import { Counter } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
-import type { JobRecord } from '../../../jobs/record.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
-import { listedElections } from '../../diagnosis/listed-elections.ts'
-import { jobsOf } from '../../diagnosis/job-reports.ts'
-import { spreadMetrics, spreadsNamed } from '../../diagnosis/spread-reports.ts'
-import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
-import { StoreWatch } from '../../http/dashboard/store-watch.ts'
 import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import type { HttpAccess } from '../../http/access.ts'
@@ -31,6 +24,7 @@ import { Liveness } from './liveness.ts'
 import type { LivenessFacts } from './liveness.ts'
 import { electionRoutes, newsOf } from './routes.ts'
 import { serveMetrics } from './serve-metrics.ts'
+import { StoredWork } from './stored-work.ts'
 
 export interface ElectionAnswersOptions extends Pick<
   SettingValues,
@@ -69,10 +63,7 @@ export class ElectionAnswers {
   readonly #counts: ElectionMetrics
   readonly #failures = new Counter()
   readonly #history = new LeaderHistory()
-  readonly #listed: StoreWatch<ElectionReport>
-  readonly #jobs: StoreWatch<JobRecord>
-  /** A spread has no candidates under its own name, so only an observer looks for one. */
-  readonly #spreads: StoreWatch<SpreadReport> | undefined
+  readonly #stored: StoredWork
   #failedAtMs = Number.NEGATIVE_INFINITY
   #server: HttpServer | undefined
   #election: Election | undefined
@@ -81,10 +72,12 @@ export class ElectionAnswers {
     const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
     this.#options = options
     this.#view = new ElectionView(options)
-    this.#listed = new StoreWatch(async () => (await listedElections(options.backend)).elections)
-    this.#jobs = new StoreWatch(() => jobsOf(options.backend, election))
-    if (options.candidate === null)
-      this.#spreads = new StoreWatch(() => spreadsNamed(options.backend, election))
+    this.#stored = new StoredWork({
+      backend: options.backend,
+      name: election,
+      isObserver: candidate === null,
+      answered: () => this.refresh(),
+    })
     this.#liveness = new Liveness({ leaseMs, toleranceMs })
     const nowMs = (): number => performance.now()
     this.#counts = new ElectionMetrics({ election, candidateId: candidate?.id ?? '', leaseMs, nowMs })
@@ -117,13 +110,12 @@ export class ElectionAnswers {
   async observe(election: Election): Promise<void> {
     const { stop: signal, log, backend, candidate, election: name } = this.#options
     this.#election = election
-    // The first scrape should already have the jobs and the spread.
-    if (candidate === null) this.#jobs.look()
-    this.#spreads?.look()
+    if (candidate === null) this.#stored.prepare()
     while (!signal.aborted) {
       try {
         for await (const state of election.observe({ signal })) {
           this.#view.observe(state)
+          this.#stored.sawState(state.type === 'led')
           this.publish()
           // A candidate reports its own failures, and the quorum watch those of peers.
           if (state.type === 'unknown' && candidate === null && !hasStatus(backend))
@@ -178,7 +170,8 @@ export class ElectionAnswers {
   #overview(): Overview {
     const { at, election: name, state, leader, reason } = this.#view.news()
     const { cluster = null, elections = [] } = this.#options.report?.() ?? {}
-    const listed = this.#listed.look()
+    const { elections: listed, ...stored } = this.#stored.overview()
+    const expectsLeader = this.#stored.expectsLeader || state === 'led'
     const own = [...elections, ...listed].find((each) => each.name === name)
     const waitingIn = (report?: ElectionReport): readonly string[] =>
       report?.waiting.map(({ id }) => id) ?? []
@@ -188,9 +181,12 @@ export class ElectionAnswers {
     return {
       at,
       cluster,
-      elections: [{ name, state, leader, reason, waiting: waitingIn(own), lease: own }, ...others],
-      jobs: this.#jobs.look(),
-      spreads: this.#spreads?.look() ?? [],
+      ...stored,
+      name: expectsLeader ? name : undefined,
+      readFailure: stored.readFailure ?? (state === 'unknown' && !expectsLeader ? reason : null),
+      elections: expectsLeader
+        ? [{ name, state, leader, reason, waiting: waitingIn(own), lease: own }, ...others]
+        : others,
       leaderships: this.#history.leaderships(at),
     }
   }
@@ -202,16 +198,12 @@ export class ElectionAnswers {
       candidate,
       election: this.#counts,
       failures: this.#failures,
+      expectsLeader: this.#stored.expectsLeader || this.#view.observedState === 'led',
       streams: this.#streams.count,
     })
     // Jobs have no standing candidate, so only an observer looks for them.
-    const jobs = candidate === null ? this.#jobs.look() : []
-    return [
-      ...ofElection,
-      ...jobMetrics(this.#options.election, jobs),
-      ...spreadMetrics(this.#spreads?.look() ?? []),
-      ...(metrics?.() ?? []),
-    ]
+    const stored = candidate === null ? this.#stored.metrics(this.#view.observedState !== 'unknown') : []
+    return [...ofElection, ...stored, ...(metrics?.() ?? [])]
   }
 
   #notLive(): string | undefined {

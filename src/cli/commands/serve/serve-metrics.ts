@@ -10,17 +10,21 @@ export interface MetricsSources {
   readonly election: ElectionMetrics
   readonly failures: Counter
   readonly streams: number
+  /** False if the name only has jobs or a spread, so that nobody ever leads it. @default true */
+  readonly expectsLeader?: boolean
 }
 
 export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
   const { view, candidate, election, failures, streams } = sources
   const labels = { election: view.election }
+  // Alerts on a missing leader would fire for ever, but an outage of the store should still show.
+  const states = sources.expectsLeader === false ? ['unknown'] : ['led', 'vacant', 'unknown']
   return [
     ...(candidate === null ? [] : candidateMetrics(candidate, election, labels)),
     gauge(
       'mandate_election_state',
       'The state that the backend reports, with 1 for the current one.',
-      ['led', 'vacant', 'unknown'].map((state) => ({
+      states.map((state) => ({
         labels: { ...labels, state },
         value: view.observedState === state ? 1 : 0,
       })),

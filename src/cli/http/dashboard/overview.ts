@@ -1,13 +1,19 @@
 /** What the dashboard shows. */
-import type { JobRecord } from '../../../jobs/record.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
+import type { JobReport } from '../../diagnosis/job-reports.ts'
 import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 
 export interface Overview {
   /** In ms since 1970. */
   readonly at: number
+  /** The election of this process. Undefined for a peer, and for a name that only has jobs or a spread. */
+  readonly name?: string | undefined
+  /** Why jobs or the list of elections could not be read. */
+  readonly readFailure?: string | null
+  /** True while the store has not been read for a while, as when the page has just been opened. */
+  readonly isOutdated?: boolean
   readonly elections: readonly (Pick<ElectionReport, 'name' | 'state' | 'leader'> & {
     /** Why the leader is unknown. */
     readonly reason: string | null
@@ -20,8 +26,7 @@ export interface Overview {
   })[]
   /** Null: the backend has no peers, or they have not answered yet. */
   readonly cluster: StatusReport['cluster']
-  /** The scheduled jobs that run under the election's name. */
-  readonly jobs?: readonly JobRecord[]
+  readonly jobs?: readonly JobReport[]
   /** The spread of the election's name, for backends that do not list its parts in `elections`. */
   readonly spreads?: readonly SpreadReport[]
   /** Those of the last hour, the latest first. */
@@ -29,7 +34,7 @@ export interface Overview {
 }
 
 /** Reasons, as `/livez` and `/readyz` give them. Undefined: it is healthy. */
-export interface Health {
+export interface Probes {
   readonly live: string | undefined
   readonly ready: string | undefined
 }

@@ -20,9 +20,16 @@ test('the page shows who leads, with which token and since when', () => {
   const elections = [{ name: 'billing', state: 'led', leader, reason: null, waiting: [] }] as const
   const overview = { ...nothing, at: 120_000, elections, leaderships: history.leaderships(120_000) }
   const { body } = dashboardPage('serve', overview, healthy, null)
-  expect(body).toContain('<title>billing: web-1</title>')
+  expect(body).toContain('<title>All fine: web-1 leads billing</title>')
   expect(body).toContain('<td data-column="Token">7</td>')
-  expect(body).toContain('00:00:55 UTC</time> (1 min 5 s)')
+  expect(body).toContain('title="1970-01-01 00:00:55 UTC">65 s ago</time>')
+})
+
+test('the page gives no verdict on an outdated reading, and a bad one if the store cannot be read', () => {
+  const titleOf = (doubts: Partial<Overview>) =>
+    /<title>(.*)</.exec(dashboardPage('serve', { ...nothing, ...doubts }, healthy, null).body)?.[1]
+  expect(titleOf({ isOutdated: true })).toBe('One moment: reading the store')
+  expect(titleOf({ readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')
 })
 
 test('the page shows each peer with its role, its term and its lag', () => {

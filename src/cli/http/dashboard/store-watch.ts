@@ -1,28 +1,67 @@
-/** What a store holds under a name, such as jobs or a spread. It is read only while somebody looks at the dashboard or scrapes the metrics. */
+/** Something in the store, such as jobs or a spread. It is read only while somebody looks at the dashboard or scrapes the metrics. */
+import { readable } from '../../terminal/error-text.ts'
 
 const REFRESH_MS = 2000
 /** Most names are plain elections. */
 const WHILE_EMPTY_MS = 15_000
+/** A store with thousands of records gets this many times the duration of a read to do other things. */
+const REST_FACTOR = 4
+/** Longer than the pause between two requests of a tab in the background. */
+const CURRENT_MS = 150_000
+
+export interface Reading<T> {
+  /** Undefined before the first answer and after a failure, because outdated records would hide an outage. */
+  readonly value: T | undefined
+  /** When it was read, in ms since 1970. */
+  readonly at: number
+  readonly failure: string | null
+}
+
+export interface StoreQuestion<T> {
+  read(): Promise<T>
+  isEmpty(value: T): boolean
+  answered?(): void
+}
 
 export class StoreWatch<T> {
-  readonly #read: () => Promise<readonly T[]>
-  #records: readonly T[] = []
+  readonly #question: StoreQuestion<T>
+  #reading: Reading<T> = { value: undefined, at: 0, failure: null }
   #nextReadMs = 0
 
-  constructor(read: () => Promise<readonly T[]>) {
-    // The election's own state shows an outage, and outdated records would hide it.
-    this.#read = () => read().catch(() => [])
+  constructor(question: StoreQuestion<T>) {
+    this.#question = question
   }
 
   /** Returns the latest answer, and asks for a newer one if it is time. */
-  look(): readonly T[] {
+  look(): Reading<T> {
     if (performance.now() >= this.#nextReadMs) void this.#refresh()
-    return this.#records
+    return this.#reading
   }
 
   async #refresh(): Promise<void> {
     this.#nextReadMs = Infinity
-    this.#records = await this.#read()
-    this.#nextReadMs = performance.now() + (this.#records.length > 0 ? REFRESH_MS : WHILE_EMPTY_MS)
+    const [at, startMs] = [Date.now(), performance.now()]
+    let restMs = REFRESH_MS
+    try {
+      const value = await this.#question.read()
+      this.#reading = { value, at, failure: null }
+      const tookMs = performance.now() - startMs
+      restMs = this.#question.isEmpty(value) ? WHILE_EMPTY_MS : Math.max(REFRESH_MS, REST_FACTOR * tookMs)
+    } catch (error) {
+      this.#reading = { value: undefined, at, failure: readable(error) }
+    }
+    this.#nextReadMs = performance.now() + restMs
+    this.#question.answered?.()
+  }
+}
+
+/** What a page has to admit about its readings. */
+export function doubtsAbout(...readings: readonly Reading<unknown>[]): {
+  readonly readFailure: string | null
+  readonly isOutdated: boolean
+} {
+  return {
+    readFailure: readings.find(({ failure }) => failure !== null)?.failure ?? null,
+    isOutdated: readings.some(({ at }) => Date.now() - at > CURRENT_MS),
   }
 }

@@ -1,0 +1,184 @@
+/** Everything that is wrong, each with what helps. `mandate status` and `/ui` both open with this list. */
+import { printable } from '../../input/control-characters.ts'
+import { roughDuration } from '../../input/duration.ts'
+import { hideSecrets } from '../../input/secrets.ts'
+import { jobCommand } from '../../jobs/names.ts'
+import { FINE, isWrong } from '../../observability/health-state.ts'
+import type { Health } from '../../observability/health-state.ts'
+import { holdsPassword } from '../config/election-name.ts'
+import { rivalryIn } from './cluster-report.ts'
+import type { StatusReport } from './cluster-report.ts'
+import type { JobReport } from './job-reports.ts'
+import type { SpreadReport } from './spread-reports.ts'
+
+export interface Problem {
+  readonly kind: 'backend' | 'election' | 'job' | 'spread'
+  /** A few words for a verdict, such as `report failed`. */
+  readonly headline: string
+  /** One sentence, which may quote an error of the user's work. */
+  readonly description: string
+  readonly advice: string
+  /** For a POSIX shell. Null if no command helps. */
+  readonly command: string | null
+}
+
+export interface JudgedElection {
+  readonly name: string
+  readonly state: 'led' | 'vacant' | 'unknown'
+  readonly waiting: readonly unknown[]
+}
+
+export interface Findings {
+  readonly at: number
+  /** The name that the user asked about, which is expected to be in use. */
+  readonly name: string | undefined
+  /** Whether `mandate status` works without a name. */
+  readonly canList: boolean
+  /** Why the store, or the records of jobs, could not be read. */
+  readonly readFailure: string | null
+  readonly cluster: StatusReport['cluster']
+  /** Without those of jobs and spreads. */
+  readonly elections: readonly JudgedElection[]
+  readonly jobs: readonly JobReport[]
+  readonly spreads: readonly SpreadReport[]
+}
+
+type Remedy = Pick<Problem, 'advice' | 'command'>
+
+const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
+
+export function problemsIn(findings: Findings): readonly Problem[] {
+  const { at, readFailure, cluster, elections, jobs, spreads } = findings
+  // An outage is one problem, however many elections it hides.
+  const isBlind = readFailure !== null || cluster?.quorum.ok === false
+  const known = elections.filter(({ state }) => state !== 'unknown' || !isBlind)
+  return [
+    ...backendProblems(findings),
+    ...known.flatMap((election) => electionProblems(election, findings)),
+    ...jobs.filter(({ health }) => isWrong(health)).map((job) => jobProblem(job, at)),
+    ...spreads.filter(({ health }) => isWrong(health)).map(spreadProblem),
+  ]
+}
+
+/** An election that nobody asked about and nobody waits for is simply idle, like that of a `tryLead()` between calls. */
+export function electionHealth({ name, state, waiting }: JudgedElection, wanted: string | undefined): Health {
+  if (state === 'unknown') return { state: 'failing', reason: 'has no known leader' }
+  if (state === 'led') return FINE
+  if (waiting.length > 0) return { state: 'failing', reason: 'has candidates, but no leader' }
+  if (name !== wanted) return FINE
+  return { state: 'failing', reason: 'has no leader, and no job or spread is stored under that name' }
+}
+
+function backendProblems({ readFailure, cluster }: Findings): Problem[] {
+  const problem = (headline: string, description: string): Problem[] => [
+    { kind: 'backend', headline, description, ...DOCTOR },
+  ]
+  if (cluster?.quorum.ok === false)
+    return problem('no quorum', 'The cluster has no quorum, so nobody can lead')
+  const rivalry = rivalryIn({ cluster })
+  return [
+    ...(readFailure === null
+      ? []
+      : problem('cannot read the store', `Cannot read the store: ${readFailure}`)),
+    ...(rivalry === undefined ? [] : problem('rival clusters', rivalry)),
+    ...(cluster?.peers ?? []).flatMap(({ id, reachable, problem: reason }) => {
+      if (reachable && reason === null) return []
+      const headline = `peer ${id} ${reachable ? 'has a problem' : 'is silent'}`
+      return problem(headline, `Peer '${id}': ${reason ?? 'no answer'}`)
+    }),
+  ]
+}
+
+function electionProblems(election: JudgedElection, { name: wanted, canList }: Findings): Problem[] {
+  const health = electionHealth(election, wanted)
+  if (!isWrong(health)) return []
+  const name = holdsPassword(election.name) ? hideSecrets(election.name) : election.name
+  const check =
+    "If the application is running, check the name, and that the backend URL has the application's prefix."
+  const search: Remedy = canList
+    ? { advice: `${check} To list what is stored:`, command: 'mandate status' }
+    : { advice: check, command: null }
+  const isUnused = election.state === 'vacant' && election.waiting.length === 0
+  const description = `Election '${name}' ${health.reason}`
+  return [
+    { kind: 'election', headline: `${name} has no leader`, description, ...(isUnused ? search : DOCTOR) },
+  ]
+}
+
+const JOB_HEADLINES = {
+  hung: 'hangs',
+  late: 'is overdue',
+  failed: 'failed',
+  interrupted: 'was interrupted',
+  missed: 'missed a tick',
+}
+
+function jobProblem(report: JobReport, nowMs: number): Problem {
+  const { job, health } = report
+  return {
+    kind: 'job',
+    headline: `${job} ${JOB_HEADLINES[health.cause ?? 'failed']}`,
+    description: `Job '${job}' ${health.reason}`,
+    ...(report.isCommand ? commandRemedy(report) : jobRemedy(report, nowMs)),
+  }
+}
+
+function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport, nowMs: number): Remedy {
+  const remedy = (advice: string, verb: string): Remedy => ({
+    advice,
+    command: printable(jobCommand(verb, name, job)),
+  })
+  if (health.cause === 'hung')
+    return remedy('If it is only slow, allow for that with timeoutMs. Otherwise end the run:', 'cancel')
+  if (health.cause === 'late')
+    return remedy(
+      'Start a replica that has it, or call jobs.forget() if it is retired. To silence it:',
+      'pause',
+    )
+  if (outcome === 'running') return remedy('It is running again. To see its recent runs:', 'show')
+  if (retryAt !== null)
+    return remedy(`It will be retried in ${roughDuration(retryAt - nowMs)}. To see its recent runs:`, 'show')
+  // Only `jobs.cron()` keeps the work at hand for a trigger.
+  if (nextTick === null) return remedy('Its scheduler has to run it again. To see its recent runs:', 'show')
+  return remedy(health.cause === 'failed' ? 'Fix the cause, then run it again:' : 'To run it now:', 'trigger')
+}
+
+function commandRemedy({ name, health }: JobReport): Remedy {
+  if (health.cause === 'hung')
+    return { advice: 'To stop its command:', command: `mandate resign ${quoted(name)}` }
+  const retry =
+    health.cause === 'failed' ? ' To repeat it, add --retry-failed to its `mandate run` there.' : ''
+  return { advice: `Its output is in the log of that host.${retry}`, command: null }
+}
+
+function spreadProblem({ name, health, planner, failingKeys, replicas }: SpreadReport): Problem {
+  const problem = (headline: string, advice: string): Problem => ({
+    kind: 'spread',
+    headline: `${name} ${headline}`,
+    description: `Spread '${name}' ${health.reason}`,
+    advice: `${advice} To check again:`,
+    command: `mandate status ${quoted(name)} --check`,
+  })
+  const broken = replicas.find(({ steppedAside }) => steppedAside)
+  if (broken !== undefined)
+    return problem('has a broken replica', `Repair and restart ${broken.id}, or wait until it tries again.`)
+  if (failingKeys > 0)
+    return problem(
+      `has ${counted(failingKeys, 'failing key')}`,
+      'Keys are retried within 30 s. Fix the cause, or leave the key out of setKeys().',
+    )
+  if (planner === null) return problem('has no planner', 'Start a replica, unless one is just taking over.')
+  return problem(
+    'has unled keys',
+    'A handover ends within a lease. If this lasts, call setKeys() on every replica.',
+  )
+}
+
+export function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
+}
+
+/** People paste these commands into a shell. */
+function quoted(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`
+}

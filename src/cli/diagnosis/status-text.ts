@@ -1,0 +1,178 @@
+/** What `mandate status` prints for people: the problems first, then a table for each kind of thing. */
+import { printable } from '../../input/control-characters.ts'
+import { roughDuration } from '../../input/duration.ts'
+import { hideSecrets } from '../../input/secrets.ts'
+import { isOutage } from '../../errors/kinds.ts'
+import { holdsPassword } from '../config/election-name.ts'
+import type { Palette } from '../terminal/colour.ts'
+import { table } from '../terminal/table.ts'
+import type { PeerReport, StatusReport } from './cluster-report.ts'
+import type { ElectionReport } from './election-reports.ts'
+import { problemsFirst, runningTimeOf } from './job-reports.ts'
+import { counted } from './problems.ts'
+import type { Findings, Problem } from './problems.ts'
+import { markOf } from './read-only-backend.ts'
+import { shareOf } from './spread-reports.ts'
+import type { SpreadReport } from './spread-reports.ts'
+
+/** The tables and `--json` show the rest. */
+const PROBLEMS_MAX = 20
+
+export interface StatusFindings extends Findings {
+  readonly backend: StatusReport['backend']
+  readonly elections: readonly ElectionReport[]
+}
+
+export function statusText(findings: StatusFindings, problems: readonly Problem[], palette: Palette): string {
+  const { backend, cluster, spreads, elections, jobs } = findings
+  const tables = [
+    ...(jobs.length > 0 ? [jobTable(findings)] : []),
+    ...(spreads.length > 0 ? [spreadTable(spreads)] : []),
+    ...(elections.length > 0 ? [electionTable(elections)] : []),
+  ]
+  // The first line has already said why the backend cannot be read.
+  const isExplained = cluster === null && !backend.reachable
+  const isFine = problems.length === 0 && tables.length > 0
+  return [
+    headline(findings, palette) + (isFine ? `\n${palette.green('no problems')}` : ''),
+    ...(isExplained ? ['To find out why, run `mandate doctor`.'] : problemTexts(problems, palette)),
+    ...(cluster === null ? [] : [peerTable(cluster.peers, backend.type === 'raft')]),
+    ...(tables.length > 0 || isExplained ? tables : [whyEmpty(findings)]),
+  ].join('\n\n')
+}
+
+export function troubleOf({ problemKind = 'unavailable' }: StatusReport['backend']): string {
+  return isOutage(problemKind) ? 'does not answer' : 'cannot be used'
+}
+
+function headline({ backend, cluster }: StatusFindings, palette: Palette): string {
+  if (cluster === null) {
+    const state = backend.reachable ? 'answers' : `${troubleOf(backend)}: ${backend.problem}`
+    return printable(`backend: ${backend.type}, ${state}`)
+  }
+  const { id, quorum, peers } = cluster
+  const enough = backend.guarantee === 'advisory' ? 'needs no quorum' : 'quorum'
+  const state = quorum.ok ? palette.green(enough) : palette.red('no quorum')
+  const term = backend.type === 'raft' ? `, term ${cluster.term}` : ''
+  return `cluster ${printable(id)}: ${state}, ${quorum.reachable} of ${peers.length} peers answer${term}`
+}
+
+function problemTexts(problems: readonly Problem[], palette: Palette): string[] {
+  const texts = problems.slice(0, PROBLEMS_MAX).map(({ description, advice, command }) => {
+    const lines = [palette.red(`! ${printable(description)}`), `  ${printable(advice)}`]
+    return (command === null ? lines : [...lines, `    ${palette.bold(command)}`]).join('\n')
+  })
+  const more = problems.length - PROBLEMS_MAX
+  return more > 0 ? [...texts, palette.red(`! and ${counted(more, 'more problem')}`)] : texts
+}
+
+function whyEmpty({ cluster, canList }: StatusFindings): string {
+  if (cluster !== null)
+    return cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum'
+  return canList
+    ? "no elections, jobs or spreads: if you expect some, check that the backend URL has the application's prefix"
+    : 'this backend cannot list its elections: pass a name, as in `mandate status billing`'
+}
+
+function jobTable({ jobs, name: wanted, at }: StatusFindings): string {
+  const unlessNamed = (cell: string): string[] => (wanted === undefined ? [cell] : [])
+  const head = [
+    'JOB',
+    'TICK',
+    'OUTCOME',
+    'REPLICA',
+    'DURATION',
+    'LAST SUCCESS',
+    'NEXT TICK',
+    'HEALTH',
+    'ERROR',
+  ]
+  const rows = problemsFirst(jobs).map((report) => [
+    ...unlessNamed(report.name),
+    report.job,
+    timeText(report.tick),
+    report.attempt > 1 ? `${report.outcome} (attempt ${report.attempt})` : (report.outcome ?? '-'),
+    report.replica ?? '-',
+    span(runningTimeOf(report, at)),
+    timeText(report.lastSuccessAt),
+    timeText(report.pausedAt === null ? report.nextTick : null),
+    report.health.state,
+    report.error ?? '-',
+  ])
+  return table([...unlessNamed('NAME'), ...head], rows)
+}
+
+/** A row for each replica, and one for the keys that nobody leads. */
+function spreadTable(spreads: readonly SpreadReport[]): string {
+  const rows = spreads.flatMap((spread) => {
+    const { name, planner, unledKeys } = spread
+    const count = (keys: number | null): string[] => {
+      const share = shareOf(keys, spread)
+      return [String(keys ?? '-'), share === null ? '-' : `${share}%`]
+    }
+    const ofReplicas = spread.replicas.map(({ id, keys, slots, failingKeys, examples, steppedAside }) => {
+      const notes = [
+        ...(id === planner ? ['planner'] : []),
+        ...(steppedAside ? ['stepped aside'] : []),
+        ...(failingKeys > 0 ? [`${failingKeys} failing`] : []),
+        ...examples.map(({ key, error }) => `${key}: ${error}`),
+      ]
+      return [name, id, ...count(keys), String(slots), notes.join('; ')]
+    })
+    const unled = [name, '-', ...count(unledKeys), '-', unledKeys === null ? 'no plan' : 'not led']
+    return unledKeys === 0 ? ofReplicas : [...ofReplicas, unled]
+  })
+  return table(['SPREAD', 'REPLICA', 'KEYS', 'SHARE', 'SLOTS', 'NOTE'], rows)
+}
+
+/** Only peers of Raft have a role and an index. */
+function peerTable(peers: readonly PeerReport[], isRaft: boolean): string {
+  const ofRaft = (...cells: string[]) => (isRaft ? cells : [])
+  return table(
+    ['PEER', 'ADDRESS', ...ofRaft('ROLE'), 'HEARD', ...ofRaft('APPLIED'), 'LOG', 'PROBLEM'],
+    peers.map((peer) => [
+      // At an address where no replica answers nobody knows its id.
+      peer.id === peer.address ? '-' : peer.id,
+      peer.address,
+      ...ofRaft(peer.role),
+      ago(peer.lastHeardMs),
+      ...ofRaft(peer.appliedIndex ?? '-'),
+      size(peer.logBytes),
+      peer.problem ?? '',
+    ]),
+  )
+}
+
+function electionTable(elections: readonly ElectionReport[]): string {
+  return table(
+    ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
+    elections.map((election) => [
+      holdsPassword(election.name) ? hideSecrets(election.name) : election.name,
+      election.leader?.id ?? '-',
+      election.leader === null ? '-' : markOf(election.leader),
+      election.state,
+      election.exclusivity,
+      span(election.heldMs),
+      span(election.expiresInMs),
+      election.waiting.map(({ id }) => id).join(', ') || '-',
+      election.lastReason ?? '-',
+    ]),
+  )
+}
+
+function span(ms: number | null): string {
+  return ms === null ? '-' : roughDuration(ms)
+}
+
+function timeText(ms: number | null): string {
+  return ms === null ? '-' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
+}
+
+function ago(ms: number | null): string {
+  return ms === null ? '-' : `${Math.round(ms)} ms ago`
+}
+
+function size(bytes: number | null): string {
+  if (bytes === null) return '-'
+  return bytes < 1024 * 1024 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 / 1024).toFixed(1)} MiB`
+}

@@ -1,0 +1,74 @@
+/** The top of the dashboard: one line that says whether anything is wrong, and then each problem with its remedy. */
+import { printable } from '../../../input/control-characters.ts'
+import { counted } from '../../diagnosis/problems.ts'
+import type { Problem } from '../../diagnosis/problems.ts'
+import { user } from './cells.ts'
+import { markup } from './markup.ts'
+import type { Markup } from './markup.ts'
+import type { Overview } from './overview.ts'
+
+const HEADLINES_MAX = 3
+const PROBLEMS_MAX = 6
+
+export interface Verdict {
+  readonly tone: 'good' | 'bad' | 'quiet'
+  readonly judgement: string
+  readonly detail: string
+  readonly problems: readonly Problem[]
+}
+
+/** `overview` has no elections of jobs or spreads. */
+export function verdictOn(overview: Overview, problems: readonly Problem[]): Verdict {
+  // A page that is opened in the morning must not begin with the verdict of the evening.
+  if (overview.isOutdated === true)
+    return { tone: 'quiet', judgement: 'One moment', detail: 'reading the store', problems: [] }
+  if (problems.length === 0)
+    return { tone: 'good', judgement: 'All fine', detail: contentsOf(overview), problems }
+  const headlines = problems.slice(0, HEADLINES_MAX).map(({ headline }) => headline)
+  const detail = [...headlines, ...(problems.length > HEADLINES_MAX ? ['…'] : [])].join(', ')
+  return { tone: 'bad', judgement: counted(problems.length, 'problem'), detail, problems }
+}
+
+export function titleOf({ judgement, detail }: Verdict): string {
+  return printable(`${judgement}: ${detail}`)
+}
+
+/** A dot in the colour of the verdict, which still shows when the tab is too narrow for its title. */
+export function iconOf({ tone }: Pick<Verdict, 'tone'>): string {
+  const fill = { good: '#1a9d60', bad: '#e0323b', quiet: '#8a939c' }[tone]
+  const svg = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 16 16"><circle cx="8" cy="8" r="7" fill="${fill}"/></svg>`
+  return `data:image/svg+xml,${encodeURIComponent(svg)}`
+}
+
+export function verdictPanel({ tone, judgement, detail, problems }: Verdict): Markup {
+  const more = problems.length - PROBLEMS_MAX
+  const items = [
+    ...problems.slice(0, PROBLEMS_MAX).map(problemItem),
+    ...(more > 0 ? [markup`<li class="more">and ${more} more</li>`] : []),
+  ]
+  return markup`<section class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>
+${items.length === 0 ? '' : markup`<ul>${items}</ul>`}</section>`
+}
+
+function problemItem({ description, advice, command }: Problem): Markup {
+  const toRun = command === null ? '' : markup` <code>${command}</code>`
+  return markup`<li><p>${sentence(description)}</p><p class="advice">${sentence(advice)}${toRun}</p></li>`
+}
+
+/** Keeps a number on one line with its unit. */
+function sentence(text: string): Markup {
+  return user(text.replaceAll(/(?<=\d) (?=(?:s|min|h|days)\b)/g, '\u00A0'))
+}
+
+function contentsOf({ elections, jobs = [], spreads = [], cluster }: Overview): string {
+  const leader = elections.length === 1 ? elections[0]?.leader?.id : undefined
+  const paused = jobs.filter(({ health }) => health.state === 'paused').length
+  const some = (count: number, noun: string): string => (count === 0 ? '' : counted(count, noun))
+  const parts = [
+    some(jobs.length, 'job') + (paused > 0 ? ` (${paused} paused)` : ''),
+    some(spreads.length, 'spread'),
+    leader === undefined ? some(elections.length, 'election') : `${leader} leads ${elections[0]?.name}`,
+    some(cluster?.peers.length ?? 0, 'peer'),
+  ]
+  return parts.filter((part) => part !== '').join(', ') || 'nothing is stored yet'
+}

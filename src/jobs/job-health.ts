@@ -1,0 +1,78 @@
+/** Judges a job by its record alone, so that every process comes to the same result. */
+import { roughDuration } from '../input/duration.ts'
+import { FINE } from '../observability/health-state.ts'
+import type { Health } from '../observability/health-state.ts'
+import type { JobRecord } from './record.ts'
+
+/** Nothing is late before this time has passed. It covers a restart, a takeover and clocks that differ. */
+const GRACE_MS = 120_000
+/** Without `timeoutMs`, a run may take this many times as long as the longest success in its history. */
+const SLOWDOWN_MAX = 4
+/** A run that keeps no tick waiting gets at least this long, because quick jobs vary the most. */
+const PATIENCE_MS = 15 * 60_000
+/** The same for a job without a recent success to compare with. */
+const FIRST_PATIENCE_MS = 4 * 3_600_000
+
+export interface JobHealth extends Health {
+  /** `late`: no replica has begun a tick or a retry that is due. Null if the job is fine or paused. */
+  readonly cause: 'hung' | 'late' | 'failed' | 'interrupted' | 'missed' | null
+}
+
+export function jobHealth(record: JobRecord, nowMs: number): JobHealth {
+  // A pause does not end a run, so a hung one still needs an operator.
+  const hung = whyHung(record, nowMs)
+  if (hung !== undefined) return { state: 'overdue', cause: 'hung', reason: hung }
+  if (record.pausedAt !== null)
+    return { state: 'paused', cause: null, reason: `was paused ${ago(record.pausedAt, nowMs)}` }
+  const late = whyLate(record, nowMs)
+  if (late !== undefined) return { state: 'overdue', cause: 'late', reason: late }
+  return failureOf(record, nowMs) ?? { ...FINE, cause: null }
+}
+
+function whyHung(record: JobRecord, nowMs: number): string | undefined {
+  const { outcome, startedAt, timeoutAt, nextTick, replica, history } = record
+  if (outcome !== 'running' || startedAt === null) return undefined
+  const runningMs = nowMs - startedAt
+  const running = `has been running on ${replica} for ${roughDuration(runningMs)}`
+  if (timeoutAt !== null) return isPast(timeoutAt, nowMs) ? `${running}, beyond its timeout` : undefined
+
+  const durationsMs = history.flatMap((run) =>
+    run.outcome === 'succeeded' || run.outcome === 'ended' ? (run.durationMs ?? []) : [],
+  )
+  const longestMs = Math.max(0, ...durationsMs)
+  const keepsTickWaiting = record.pausedAt === null && isPast(nextTick, nowMs)
+  const patienceMs = durationsMs.length > 0 ? PATIENCE_MS : FIRST_PATIENCE_MS
+  if (runningMs <= Math.max(SLOWDOWN_MAX * longestMs, keepsTickWaiting ? GRACE_MS : patienceMs))
+    return undefined
+  if (durationsMs.length > 0)
+    return `${running}, but its recent runs took at most ${roughDuration(longestMs)}`
+  return keepsTickWaiting ? `${running}, and keeps its next tick waiting` : running
+}
+
+function whyLate({ outcome, nextTick, retryAt }: JobRecord, nowMs: number): string | undefined {
+  const dueAt = Math.min(nextTick ?? Infinity, retryAt ?? Infinity)
+  if (outcome === 'running' || !isPast(dueAt, nowMs)) return undefined
+  return `was due ${ago(dueAt, nowMs)}, but no replica has begun it`
+}
+
+/** A failure stands until a run has succeeded, so the next attempt does not hide it. */
+function failureOf(record: JobRecord, nowMs: number): JobHealth | undefined {
+  const isRunning = record.outcome === 'running'
+  // A job that often outlasts its period misses ticks by design, which is no failure while it runs.
+  const run = isRunning ? record.history.find(({ outcome }) => outcome !== 'missed') : record
+  if (run === undefined) return undefined
+  const { outcome: cause, replica, error } = run
+  const when = ago((isRunning ? null : record.endedAt) ?? run.startedAt ?? run.tick ?? nowMs, nowMs)
+  if (cause === 'missed') return { state: 'failing', cause, reason: `missed its tick ${when}` }
+  if (cause !== 'failed' && cause !== 'interrupted') return undefined
+  const what = cause === 'failed' ? 'failed' : 'was interrupted'
+  return { state: 'failing', cause, reason: `${what} ${when} on ${replica}${error ? `: ${error}` : ''}` }
+}
+
+function isPast(dueAt: number | null, nowMs: number): boolean {
+  return dueAt !== null && nowMs - dueAt > GRACE_MS
+}
+
+function ago(atMs: number, nowMs: number): string {
+  return `${roughDuration(nowMs - atMs)} ago`
+}

@@ -1,0 +1,137 @@
+/** The rules in deploy/prometheus/, evaluated by `promtool` on what real observers answer at `/metrics`. */
+import { execFile } from 'node:child_process'
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { fileURLToPath } from 'node:url'
+import { promisify } from 'node:util'
+import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
+import { local } from '../../src/backends/local.ts'
+import type { Backend } from '../../src/contract/backend.ts'
+import { createElection } from '../../src/index.ts'
+import { createJobs } from '../../src/jobs/index.ts'
+import { createSpread } from '../../src/spread/index.ts'
+import { peerTable } from '../integration/loopback.ts'
+import { HOUR_MS, MINUTE_MS, storePastJobs } from '../support/past-jobs.ts'
+import { Stage, until } from './processes.ts'
+
+const deployed = (path: string): string => fileURLToPath(new URL(`../../deploy/${path}`, import.meta.url))
+const promtool = (...args: string[]) => promisify(execFile)('promtool', args)
+const patiently = { timeout: 60_000, interval: 1000 }
+
+let stage: Stage
+let backend: Backend
+let backendUrl: string
+
+beforeEach(() => {
+  stage = new Stage()
+  const folder = join(stage.folder, 'elections')
+  backend = local({ folder, onBackgroundFailure: () => undefined })
+  backendUrl = `local://${folder}`
+})
+afterEach(async () => {
+  await backend.close()
+  await stage.close()
+})
+
+/** Starts an observer, and returns the function that scrapes it and tells which alerts fire. */
+async function observe(name: string, url = backendUrl): Promise<() => Promise<string[]>> {
+  const serve = stage.start(['serve', name, '--observe', '--http', '127.0.0.1:0', '--json'], {
+    MANDATE_BACKEND: url,
+  })
+  await until(
+    () => serve.stdout.includes('\n'),
+    'the address',
+    () => serve.stderr,
+  )
+  const address = (JSON.parse(serve.stdout) as { readonly url: string }).url
+  return async () => alertsFor(await (await fetch(`${address}/metrics`)).text())
+}
+
+/** The alerts that fire if the metrics stay as they are for six minutes, each followed by the job that it names. */
+async function alertsFor(metrics: string): Promise<string[]> {
+  const series = [...metrics.matchAll(/^([a-z].*) (\S+)$/gm)]
+    // A busy test machine is not what these tests are about.
+    .filter(([line]) => !line.startsWith('mandate_event_loop'))
+    .map(([, name, value]) => ({ series: name, values: `${value}+0x6` }))
+  const none = { expr: 'ALERTS{alertstate="firing"}', eval_time: '6m', exp_samples: [] }
+  const tests = [{ interval: '1m', input_series: series, promql_expr_test: [none] }]
+  const file = join(stage.folder, 'rules-test.json')
+  writeFileSync(file, JSON.stringify({ rule_files: [deployed('prometheus/alerts.yml')], tests }))
+  try {
+    await promtool('test', 'rules', file)
+    return []
+  } catch (error) {
+    const { stdout = '', stderr = '' } = error as { stdout?: string; stderr?: string }
+    const alerts = [...(stdout + stderr).matchAll(/alertname="(\w+)"(?:[^}]*job_name="(\w+)")?/g)]
+    if (alerts.length === 0) throw error
+    return alerts.map(([, alert, job]) => [alert, job].join(' ').trim()).toSorted()
+  }
+}
+
+it('a job fires when it has failed, hangs or is overdue, until it succeeds or is paused', async () => {
+  await storePastJobs(backend, 'shop', [
+    { job: 'cleanup', runs: '..x.', agoMs: 23 * HOUR_MS },
+    { job: 'sync', runs: '...>', agoMs: MINUTE_MS },
+    { job: 'report', runs: '...x', agoMs: 9 * HOUR_MS },
+    { job: 'export', runs: '...>', agoMs: 20 * MINUTE_MS },
+    { job: 'retired', runs: '....', agoMs: 24 * HOUR_MS + 3 * MINUTE_MS },
+  ])
+  const alerts = await observe('shop')
+  await expect
+    .poll(alerts, patiently)
+    .toEqual(['MandateJobFailing report', 'MandateJobOverdue export', 'MandateJobOverdue retired'])
+
+  const jobs = createJobs({ name: 'shop', backend })
+  onTestFinished(jobs.close)
+  await jobs.run('report', Date.now(), () => undefined)
+  await jobs.pause('retired')
+  await expect.poll(alerts, patiently).toEqual(['MandateJobOverdue export'])
+  expect(await alertsFor(await jobs.metrics())).toEqual(['MandateJobOverdue export'])
+})
+
+it('nothing fires for a healthy spread, but a failing key does, and so does the end of all replicas', async () => {
+  const spread = createSpread({ name: 'tenants', backend })
+  spread.setKeys(['north', 'south'])
+  void spread.lead((key) => (key === 'revoked' ? Promise.reject(new Error('no access')) : undefined))
+  const alerts = await observe('tenants')
+  await expect.poll(alerts, patiently).toEqual([])
+  spread.setKeys(['north', 'south', 'revoked'])
+  await expect.poll(alerts, patiently).toEqual(['MandateSpreadFailing'])
+  await spread.close()
+  await expect.poll(alerts, patiently).toEqual(['MandateSpreadUnled'])
+})
+
+it('an election fires while it has no leader, even if jobs have the same name', async () => {
+  const alerts = await observe('billing')
+  await expect.poll(alerts, patiently).toEqual(['MandateNoLeader'])
+  await storePastJobs(backend, 'billing', [{ job: 'report', runs: '.', agoMs: HOUR_MS }])
+  await expect.poll(alerts, patiently).toEqual([])
+  const election = createElection({ name: 'billing', backend })
+  // The observer takes it for an election once somebody has led it for a few seconds.
+  const afterLeading = async (): Promise<string[]> => {
+    const leadership = await election.campaign()
+    await new Promise((resolve) => setTimeout(resolve, 6000))
+    expect(await alerts()).toEqual([])
+    await leadership.resign()
+    return alerts()
+  }
+  await expect.poll(afterLeading, patiently).toEqual(['MandateNoLeader'])
+})
+
+it('an observer that cannot read the store says so', async () => {
+  const { unused } = await peerTable('unused')
+  const alerts = await observe('shop', `postgres://app@${unused}/shop`)
+  expect(await alerts()).toContain('MandateObserverBlind')
+})
+
+it("every query of Grafana's dashboard is valid PromQL", async () => {
+  const { panels } = JSON.parse(readFileSync(deployed('grafana/mandate.json'), 'utf8')) as {
+    readonly panels: readonly { readonly targets?: readonly { readonly expr: string }[] }[]
+  }
+  const rules = panels
+    .flatMap(({ targets = [] }) => targets)
+    .map(({ expr }, at) => ({ record: `panel${at}`, expr: expr.replaceAll('$__rate_interval', '5m') }))
+  const file = join(stage.folder, 'panels.json')
+  writeFileSync(file, JSON.stringify({ groups: [{ name: 'panels', rules }] }))
+  expect((await promtool('check', 'rules', file)).stdout).toContain(`SUCCESS: ${rules.length} rules found`)
+})
