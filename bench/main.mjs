@@ -3,17 +3,18 @@ import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { chmodSync, rmSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
+import { installAlternatives } from './harness/alternatives.mjs'
 import { fail, now } from './harness/figures.mjs'
 import { temporaryFolder } from './harness/processes.mjs'
-import { buildRelease, installAlternatives } from './harness/releases.mjs'
 import { attempt, progress } from './harness/section.mjs'
 
 /** Those with an expected duration are published. The others are studies, which run only by name. */
 const benchmarks = {
-  handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 230, release: '0.1.0' },
-  databases: { about: 'winning and releasing many elections', seconds: 90, release: '0.2.0' },
+  handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 300 },
+  restart: { about: 'how soon a killed replica works again', seconds: 100 },
+  databases: { about: 'winning and releasing many elections', seconds: 50 },
   jobs: { about: 'how soon scheduled jobs start', seconds: 70 },
-  cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80, release: '0.1.0' },
+  cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 40 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },
   failover: { about: 'the embedded engines in every mode and timing' },
@@ -40,14 +41,8 @@ ${list(all.filter((name) => !published.includes(name)))}
 
   --quick         a small trial run that writes nothing
   --only STORE    measures one store and writes nothing
-  --prepare       installs the alternatives and builds the earlier releases, without measuring
+  --prepare       installs the alternatives, without measuring
   --no-prepare    skips that step`
-
-async function prepare(names) {
-  if (names.some((name) => published.includes(name))) await attempt('npm install', installAlternatives)
-  for (const release of new Set(names.flatMap((name) => benchmarks[name].release ?? [])))
-    await attempt(`building Mandate ${release}`, () => buildRelease(release))
-}
 
 function endGroup({ pid }) {
   try {
@@ -92,7 +87,8 @@ if (options.includes('--help') && names.every((name) => published.includes(name)
   process.exit()
 }
 
-if (!args.includes('--no-prepare')) await prepare(names)
+if (!args.includes('--no-prepare') && names.some((name) => published.includes(name)))
+  await attempt('npm install', installAlternatives)
 if (options.includes('--prepare')) process.exit()
 for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => process.exit(1))
 

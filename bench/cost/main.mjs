@@ -3,7 +3,6 @@ import { execFileSync } from 'node:child_process'
 import { median, round, sleep } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { busiestPercent, raftVoters, startWorker } from '../harness/processes.mjs'
-import { isBuilt } from '../harness/releases.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { withServer } from '../servers/stores.mjs'
 import { etcdGrants } from './grants.mjs'
@@ -18,14 +17,13 @@ const CONCURRENCIES = [1, 16, 256]
 const cells = new Map()
 const note = (row, column, text) => cells.set(row, { ...cells.get(row), [column]: text })
 
-async function startCluster(release) {
+async function startCluster() {
   const script = new URL('process.mjs', import.meta.url)
   const options = await raftVoters()
-  const voters = await Promise.all(options.map((voter) => startWorker(script, { voter, release })))
+  const voters = await Promise.all(options.map((voter) => startWorker(script, { voter })))
   const leaderId = await voters[0].ask('raftLeader')
   const { ask } = voters[options.findIndex(({ self }) => self === leaderId)]
-  const label = release === undefined ? 'Mandate' : `Mandate ${release}`
-  return { label, release, voters, ask, grants: (load) => ask('grants', load) }
+  return { label: 'Mandate', voters, ask, grants: (load) => ask('grants', load) }
 }
 
 /** Takes the median of several rounds in which the contenders take turns, because the speed of a disk drifts. */
@@ -37,11 +35,10 @@ async function inTurns(row, contenders, measure, describe) {
   for (const [{ label }, own] of samples) note(row, label, describe(median(own)))
 }
 
-function importMs({ release }) {
+function importMs() {
   const script = `
-    import { importMandate } from '../harness/releases.mjs'
     const since = performance.now()
-    await importMandate('.', ${JSON.stringify(release)})
+    await import('mandate')
     console.log(String(performance.now() - since))`
   const cwd = new URL('.', import.meta.url)
   return Number(execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd }))
@@ -76,8 +73,7 @@ async function measureIdle(clusters, count) {
   await Promise.all(clusters.map(sample))
 }
 
-const releases = section.stores.includes('raft') ? [undefined, ...['0.1.0'].filter(isBuilt)] : []
-const clusters = await Promise.all(releases.map(startCluster))
+const clusters = section.stores.includes('raft') ? [await startCluster()] : []
 const besideEtcd = async (server) =>
   measureGrants([...clusters, { label: 'etcd', grants: await etcdGrants(server) }])
 

@@ -1,19 +1,18 @@
 // A voter of a Raft cluster that also campaigns.
+import { createElection } from 'mandate'
+import { raft } from 'mandate/raft'
 import { now } from '../harness/figures.mjs'
 import { serveTasks, until } from '../harness/processes.mjs'
-import { importMandate, withoutLogs } from '../harness/releases.mjs'
 import { grantsPerSecond } from './grants.mjs'
 
 const CALLS = 500_000
 const BATCH = 256
 
-const { voter, release } = JSON.parse(process.argv[2])
-const { createElection } = await importMandate('.', release)
-const { raft } = await importMandate('./raft', release)
+const { voter } = JSON.parse(process.argv[2])
 const backend = raft({ ...voter, onBackgroundFailure: () => undefined })
 const held = []
 let electionCount = 0
-const newElection = () => createElection({ name: `job-${electionCount++}`, backend, ...withoutLogs(release) })
+const newElection = () => createElection({ name: `job-${electionCount++}`, backend, logger: false })
 
 await backend.start()
 serveTasks({

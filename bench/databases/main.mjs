@@ -1,36 +1,32 @@
-// What many elections cost on a database, near and far, beside a release that sent a statement for each of them.
+// What many elections cost on a database, near and far.
 import { round } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { startWorker } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
-import { isBuilt } from '../harness/releases.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { stores, withServer } from '../servers/stores.mjs'
 
 const section = openSection('databases', ['postgres', 'mysql', 'redis'])
 const unit = section.quick ? 50 : 1000
 const loads = [
-  { count: unit, delayMs: 4, release: '0.2.0' },
   { count: unit, delayMs: 4 },
   { count: unit, delayMs: 0 },
   { count: 10 * unit, delayMs: 0 },
-].filter(({ release }) => release === undefined || isBuilt(release))
+]
 
-async function connect(store, server, { delayMs, release }) {
+async function connect(store, server, { delayMs }) {
   const { url } = delayMs > 0 ? await startProxy(server, { delayMs }) : server
-  return startWorker(new URL('process.mjs', import.meta.url), { store, url, release })
+  return startWorker(new URL('process.mjs', import.meta.url), { store, url })
 }
 
-async function measure(store, { ask }, { count, delayMs, release }) {
-  const library = release === undefined ? 'Mandate' : `Mandate ${release}`
-  progress(`${store}, ${library}: ${count} elections at ${delayMs} ms`)
+async function measure(store, { ask }, { count, delayMs }) {
+  progress(`${store}: ${count} elections at ${delayMs} ms`)
   const empty = await ask('heap')
   const winMs = await ask('win', { count })
   const full = await ask('heap')
   const { releaseMs, lost } = await ask('release')
   return {
     store: stores[store].title,
-    library,
     elections: integer(count),
     'added latency': `${delayMs} ms`,
     'win all': duration(winMs),

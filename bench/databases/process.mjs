@@ -1,11 +1,10 @@
 // Wins and releases many elections in a fresh process.
+import { createElection } from 'mandate'
 import { now } from '../harness/figures.mjs'
 import { serveTasks } from '../harness/processes.mjs'
-import { importMandate } from '../harness/releases.mjs'
 
-const { store, url, release } = JSON.parse(process.argv[2])
-const { createElection } = await importMandate('.', release)
-const { [store]: open } = await importMandate(`./${store}`, release)
+const { store, url } = JSON.parse(process.argv[2])
+const { [store]: open } = await import(`mandate/${store}`)
 const backend = open({ database: url, prefix: `bench${process.pid}`, onBackgroundFailure: () => undefined })
 const electionOf = (name) => createElection({ name, backend, logger: false })
 let elections

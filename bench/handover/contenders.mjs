@@ -13,21 +13,23 @@ export const events = {
 }
 
 const RELEASES_ON_STOP = { prompt: ['stop'], leased: ['crash', 'kill'] }
-const RELEASES_ON_EXIT = { prompt: ['stop', 'crash'], leased: ['kill'] }
 const ENDS_WITH_CONNECTION = { prompt: ['stop', 'crash', 'kill'], leased: [] }
 
-function mandate({ label = 'Mandate', prompt, leased, exclusivity, release }) {
-  const command = ({ store, url, name, voter }) => {
-    const options = voter ?? stores[store].options(url)
-    return nodeCandidate({ library: 'mandate', store, name, options, exclusivity, release })
-  }
-  return { label, prompt, leased, release, command }
+function mandate(label, { prompt, leased = [] }, settings) {
+  const command = ({ store, url, name, voter }) =>
+    nodeCandidate({
+      library: 'mandate',
+      store,
+      name,
+      options: voter ?? stores[store].options(url),
+      ...settings,
+    })
+  return { label, prompt, leased, command }
 }
 
-function tokenMode(release) {
-  const label = `Mandate${release === undefined ? '' : ` ${release}`}, token mode`
-  return mandate({ label, prompt: ['kill'], leased: [], exclusivity: 'token', release })
-}
+export const byDefault = mandate('Mandate', RELEASES_ON_STOP)
+export const releasing = mandate('Mandate, releaseOnExit', { prompt: ['crash'] }, { releaseOnExit: true })
+export const tokenMode = mandate('Mandate, token mode', { prompt: ['kill'] }, { exclusivity: 'token' })
 
 function library(label, { prompt, leased }) {
   return { label, prompt, leased, command: ({ url, name }) => nodeCandidate({ library: label, url, name }) }
@@ -74,12 +76,18 @@ function clientGo({ url, name }) {
 }
 
 export const contenders = {
-  postgres: [mandate(RELEASES_ON_EXIT), tokenMode(), library('pg_advisory_lock', ENDS_WITH_CONNECTION)],
-  mysql: [mandate(RELEASES_ON_EXIT), library('GET_LOCK', ENDS_WITH_CONNECTION)],
-  redis: [mandate(RELEASES_ON_EXIT), library('redis-semaphore', RELEASES_ON_STOP)],
-  etcd: [mandate(RELEASES_ON_STOP), program('etcdctl elect', etcdctl)],
-  raft: [mandate(RELEASES_ON_EXIT), tokenMode(), tokenMode('0.1.0')],
-  consul: [mandate(RELEASES_ON_STOP), program('consul lock', consulLock)],
-  zookeeper: [mandate(RELEASES_ON_EXIT), program('Curator LeaderLatch', curator, 3000)],
-  kubernetes: [mandate(RELEASES_ON_STOP), program('client-go', clientGo)],
+  postgres: [
+    byDefault,
+    releasing,
+    tokenMode,
+    library('minimal fenced lease', { prompt: ['stop'], leased: [] }),
+    library('pg_advisory_lock', ENDS_WITH_CONNECTION),
+  ],
+  mysql: [byDefault, releasing, library('GET_LOCK', ENDS_WITH_CONNECTION)],
+  redis: [byDefault, releasing, library('redis-semaphore', RELEASES_ON_STOP)],
+  etcd: [byDefault, program('etcdctl elect', etcdctl)],
+  raft: [byDefault, releasing, tokenMode],
+  consul: [byDefault, program('consul lock', consulLock)],
+  zookeeper: [byDefault, releasing, program('Curator LeaderLatch', curator, 3000)],
+  kubernetes: [byDefault, program('client-go', clientGo)],
 }

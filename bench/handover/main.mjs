@@ -1,11 +1,10 @@
 // How long an election has no leader after a stop, a crash and kill -9, with default settings.
 import { distribution, median, now } from '../harness/figures.mjs'
 import { duration, table } from '../harness/page.mjs'
-import { isBuilt } from '../harness/releases.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { stores } from '../servers/stores.mjs'
 import { chart } from './chart.mjs'
-import { contenders, events } from './contenders.mjs'
+import { byDefault, contenders, events, releasing, tokenMode } from './contenders.mjs'
 import { Contest } from './contest.mjs'
 
 const section = openSection(
@@ -16,14 +15,13 @@ const section = openSection(
 /** Trials repeat for a fixed time, so a slower machine takes fewer samples instead of longer. */
 const size = section.quick
   ? { promptMsPerCell: 0, leasedMs: 0, renewalMs: 0 }
-  : { promptMsPerCell: 20_000, leasedMs: 30_000, renewalMs: 3400 }
+  : { promptMsPerCell: 10_000, leasedMs: 30_000, renewalMs: 3400 }
 /** Spreads the signals over the phases of those who poll or send heartbeats. */
 const JITTER_MS = 50
 
 const servers = new Map()
 const rows = section.stores
   .flatMap((store) => contenders[store].map((contender) => ({ ...contender, store })))
-  .filter(({ release }) => release === undefined || isBuilt(release))
   .map((contender) => ({ ...contender, samples: { stop: [], crash: [], kill: [] } }))
 const nameOf = ({ store, label }) => `${stores[store].title}: ${label}`
 const contestOf = (row) => new Contest(row, servers.get(row.store).url)
@@ -79,12 +77,13 @@ function byEvent({ samples }, describe) {
 }
 
 function summaryOf(store) {
-  const rowOf = (label) => rows.find((row) => row.store === store && row.label === label)
+  const rowOf = ({ label }) => rows.find((row) => row.store === store && row.label === label)
   const typical = (samples = []) => duration(median(samples))
   return {
-    'default settings': stores[store].title,
-    ...byEvent(rowOf('Mandate'), typical),
-    'kill -9 in token mode': typical(rowOf('Mandate, token mode')?.samples.kill),
+    store: stores[store].title,
+    ...byEvent(rowOf(byDefault), typical),
+    'exception with `releaseOnExit`': typical(rowOf(releasing)?.samples.crash),
+    'kill -9 in token mode': typical(rowOf(tokenMode)?.samples.kill),
   }
 }
 
@@ -106,7 +105,7 @@ section.publish(
 )
 const bars = served.map((row) => ({
   label: nameOf(row),
-  isOurs: row.label.startsWith('Mandate') && row.release === undefined,
+  isOurs: row.label.startsWith('Mandate'),
   values: byEvent(row, median),
 }))
 section.writeFile('docs/handover.svg', chart(bars))

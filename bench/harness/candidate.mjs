@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { eachLine, now } from './figures.mjs'
+import { temporaryFolder } from './processes.mjs'
 
 const script = fileURLToPath(new URL('libraries.mjs', import.meta.url))
 
@@ -18,10 +19,12 @@ export class Candidate {
   #child
   #stderr = ''
 
-  constructor([program, ...args]) {
+  /** Candidates with different temporary folders cannot prove each other's death, as if they ran on different machines. */
+  constructor([program, ...args], folder = temporaryFolder()) {
     // Other programs do not say when they are ready.
     this.isReady = program !== process.execPath
-    this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] })
+    const env = { ...process.env, TMPDIR: folder, KUBERNETES_SERVICE_HOST: undefined }
+    this.#child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
     this.#child.on('exit', () => (this.hasExited = true))
     this.#child.stderr.on('data', (text) => (this.#stderr += text))
     eachLine(this.#child.stdout, (line) => {

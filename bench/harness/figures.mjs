@@ -97,10 +97,15 @@ export function repeatable(name) {
 }
 
 /** The lines under a published table: what a reader needs to judge it. */
-export function provenance(command, { node, os, cpu, cores, memoryMiB }, loads, at) {
-  const caution = Math.min(...loads) > cores ? '\nThe machine was busy, so read it as an upper bound.' : ''
-  return (
-    `\`${command}\`, ${new Date(at).toISOString().slice(0, 16)}Z, Node ${node}, ${os},\n${cpu}, ${cores} cores, ` +
-    `${memoryMiB} MiB.${caution}`
-  )
+export function provenance(command, measuredOn, loads, at) {
+  return `${runOf(command, measuredOn, loads, at)}\n${describeMachine(measuredOn)}`
+}
+
+export function runOf(command, { cores }, loads, at) {
+  const caution = Math.min(...loads) > cores ? ' The machine was busy, so read it as an upper bound.' : ''
+  return `\`${command}\`, ${new Date(at).toISOString().slice(0, 16)}Z.${caution}`
+}
+
+export function describeMachine({ node, os, cpu, cores, memoryMiB }) {
+  return `Node ${node}, ${os}, ${cpu}, ${cores} cores, ${memoryMiB} MiB.`
 }

@@ -1,8 +1,8 @@
 // One candidate that uses Mandate or another library, with default settings. SIGTERM stops it and SIGUSR2 crashes it.
 import { once } from 'node:events'
 import { writeSync } from 'node:fs'
+import { requireAlternative } from './alternatives.mjs'
 import { now, sleep } from './figures.mjs'
-import { importMandate, requireAlternative, withoutLogs } from './releases.mjs'
 
 const settings = JSON.parse(process.argv[2])
 const say = (line) => writeSync(1, `${line}\n`)
@@ -37,12 +37,16 @@ function connectRedis(url) {
   return new Redis(url).on('error', () => undefined)
 }
 
+async function openBackend(store, options) {
+  const { [store]: open } = await import(`mandate/${store}`)
+  return open(options)
+}
+
 const libraries = {
-  async mandate({ name, store, options, exclusivity, release }) {
-    const { createElection, shutdownSignal } = await importMandate('.', release)
-    const { [store]: open } = await importMandate(`./${store}`, release)
-    const backend = open(options)
-    const election = createElection({ name, backend, exclusivity, ...withoutLogs(release) })
+  async mandate({ name, store, options, exclusivity, releaseOnExit }) {
+    const { createElection, shutdownSignal } = await import('mandate')
+    const backend = await openBackend(store, options)
+    const election = createElection({ name, backend, exclusivity, releaseOnExit, logger: false })
     const work = async (leadership) => {
       beginWork(() => leadership.isValid())
       await once(leadership.signal, 'abort')
@@ -52,6 +56,21 @@ const libraries = {
     await election.lead(work, { signal: shutdownSignal() })
     await election.close()
     await backend.close()
+  },
+
+  // It runs one job when it starts, and is idle from then on.
+  async 'mandate jobs'({ name, store, options, releaseOnExit, id }) {
+    const { createJobs } = await import('mandate/jobs')
+    const backend = await openBackend(store, options)
+    const jobs = createJobs({ name, backend, releaseOnExit, candidate: { id }, logger: false })
+    onStop(() => jobs.close())
+    await jobs.run(`start-${process.pid}`, new Date(), () => beginWork(() => true))
+  },
+
+  async 'minimal fenced lease'({ name, url }) {
+    const { minimalLease } = await import('./minimal-lease.mjs')
+    onStop(await minimalLease(url, name, beginWork))
+    void sayReadyWhenIdle()
   },
 
   async pg_advisory_lock({ name, url }) {

@@ -1,6 +1,6 @@
 // What the published benchmarks share: options, progress, failures, and the way into the docs.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { fail, load, machine, provenance, readOptions } from './figures.mjs'
+import { describeMachine, fail, load, machine, readOptions, runOf } from './figures.mjs'
 import { withBlock } from './page.mjs'
 
 const failures = new Set()
@@ -32,16 +32,17 @@ export function openSection(name, stores, otherStores = []) {
     if (!quick && only === undefined) writeFileSync(inRoot(path), text)
   }
 
-  function writeBlock(path, text) {
-    writeFile(path, withBlock(readFileSync(inRoot(path), 'utf8'), name, text))
+  function writeBlock(path, text, block = name) {
+    writeFile(path, withBlock(readFileSync(inRoot(path), 'utf8'), block, text))
   }
 
   function publish(...paragraphs) {
     if (failures.size > 0) paragraphs.push(`These measurements failed: ${[...failures].join('; ')}.`)
-    paragraphs.push(provenance(`npm run bench ${name}`, machine(), [loadBefore, load()], Date.now()))
+    paragraphs.push(runOf(`npm run bench ${name}`, machine(), [loadBefore, load()], Date.now()))
     const text = paragraphs.join('\n\n')
     console.log(`\n${text}\n`)
     writeBlock('docs/performance.md', text)
+    writeBlock('docs/performance.md', describeMachine(machine()), 'machine')
   }
 
   return { quick, stores: only === undefined ? stores : [only], publish, writeBlock, writeFile }
