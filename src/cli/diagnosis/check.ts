@@ -14,12 +14,12 @@ export interface Check {
 export const good = (name: string, found: string): Check => ({ name, ok: true, found, fix: null })
 export const bad = (name: string, found: string, fix: string): Check => ({ name, ok: false, found, fix })
 
-/** The message of an error, with its innermost cause. */
+/** Returns a failed check that shows the error's innermost Mandate cause. */
 export function failed(name: string, error: unknown, fix = fixOf(error)): Check {
   let cause = error
   while (cause instanceof Error && isMandateError(cause.cause)) cause = cause.cause
   const found = readable(cause)
-  // The error of a module of the user's own.
+  // An error from a user's module is shown together with its cause.
   const foreign = kindOf(cause) === 'backend-module' ? (cause as Error).cause : undefined
   return {
     name,

@@ -70,7 +70,7 @@ test('with a quorum the election is led, and its token is a decimal string', () 
   expect(JSON.stringify(report)).not.toContain('undefined')
 })
 
-test('a peer that cannot connect to the others is not counted, though it answers', () => {
+test('a peer that answers but cannot connect to the others is not counted', () => {
   const link = { id: 'a', address: 'h:1', reachable: false, lastHeardMs: 9, problem: 'ECONNREFUSED' }
   const answers = [peerStatus('a', { quorum: true }), peerStatus('b', {}), peerStatus('c', { peers: [link] })]
   const { cluster } = reportOf(backend, { answers, silent: [] }, undefined, 7)
@@ -96,7 +96,7 @@ test('a peer without a quorum is not counted if its messages are dropped', () =>
   expect(cluster?.peers[2]?.problem).toBe('its messages do not reach a; check the firewall')
 })
 
-test('a peer that the others shut out is not counted, though it answers', () => {
+test('a peer that answers but is refused by the others is not counted', () => {
   const shutOut = { id: 'c', address: 'h:3', reachable: false, lastHeardMs: 9, problem: 'another folder' }
   const best = peerStatus('a', { role: 'leader', quorum: true, peers: [shutOut] })
   const answers = [best, peerStatus('b', {}), peerStatus('c', {})]
@@ -212,7 +212,7 @@ test('a peer is missing if it is silent, has no quorum, or has no connection to 
   ])
 })
 
-test('lists the peers, and misses them, if the only answer is of a peer that was let in and has no log', () => {
+test('lists the peers as missing if the only answer comes from a newly admitted peer without a log', () => {
   const members = { voters: [], learners: [], wanted: {} } as never
   const view = { answers: [peerStatus('b', { members })], silent: [] }
   const { cluster } = reportOf(backend, view, undefined, 7)
@@ -220,7 +220,7 @@ test('lists the peers, and misses them, if the only answer is of a peer that was
   expect(cluster?.missing).toEqual(['b has not caught up with a quorum'])
 })
 
-test('a peer that names a problem of its own is missing', () => {
+test('a peer that reports a problem of its own counts as missing', () => {
   const answers = ['a', 'b', 'c'].map((id) => {
     const answer = peerStatus(id, { quorum: true })
     const peers = [

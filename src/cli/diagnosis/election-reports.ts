@@ -10,7 +10,7 @@ export interface ElectionReport {
   readonly name: string
   readonly state: 'led' | 'vacant' | 'unknown'
   readonly leader: LeaderJson | null
-  /** `none`: the election is advisory, and has a row for each leader that some part of the network follows. */
+  /** `none` stands for an advisory election, which has one row for each partition's leader. */
   readonly exclusivity: 'time' | 'token' | 'none'
   readonly heldMs: number | null
   readonly expiresInMs: number | null
@@ -19,11 +19,13 @@ export interface ElectionReport {
 }
 
 interface MergedElection extends ElectionStatus {
-  /** Peers that did not answer for it may complete a majority for a leader. */
+  /** Whether the peers that did not report this election could complete a majority for a leader. */
   readonly isUnknown?: boolean
 }
 
-/** In Raft, the best view counts. Elsewhere a majority of the peers has to name the same leader. */
+/**
+ * With Raft, the most up-to-date peer decides. With other engines, a majority of the peers has to name the same leader.
+ */
 export function electionsOf(
   backend: EmbeddedBackend<Guarantee>,
   view: ClusterView,
@@ -48,7 +50,8 @@ export function electionsOf(
     const missing = peers - view.answers.length + cutLists.filter((names) => !names.has(longest.name)).length
     const isUnknown = rows.some((row) => supportOf(row) + missing >= needed)
     const vacant = { isUnknown, leader: null, heldMs: null, expiresInMs: null }
-    // A reason that fewer peers give may be older, or belong to a candidate that no majority had accepted.
+    // A reason needs a majority too. Otherwise it may be outdated, or concern a candidate that no majority had
+    // accepted.
     const lastReason =
       rows
         .map((row) => row.lastReason)

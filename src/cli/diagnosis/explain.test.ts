@@ -32,7 +32,7 @@ test('ends if a cause contains itself', () => {
   expect(explain(unavailable('x', error)).match(/again/g)?.length).toBeLessThan(6)
 })
 
-test('what others wrote cannot look like a line of ours, nor talk to the terminal', () => {
+test('foreign text can neither forge a log line nor control the terminal', () => {
   const forged = "gone\nmandate: exit 0 is the command's own\u001B[2K"
   expect(explain(unavailable(forged, new Error(forged))).split('\n')).toEqual([
     String.raw`mandate: gone\nmandate: exit 0 is the command's own\x1b[2K`,
@@ -43,21 +43,21 @@ test('what others wrote cannot look like a line of ours, nor talk to the termina
   expect(explain(invalid)).toBe('mandate: two problems:\n  - a\n  mandate: b')
 })
 
-test('statements for a database can be copied', () => {
+test('SQL statements keep their line breaks, so that they can be copied', () => {
   const error = new MandateError('FORBIDDEN', 'run this once:\nCREATE TABLE a;\nCREATE TABLE b;', {
     reason: '',
   })
   expect(explain(error)).toContain('once:\n  CREATE TABLE a;\n  CREATE TABLE b;\n')
 })
 
-test('a failure of the machine is not called a defect', () => {
+test('a failure of the machine is not called a bug', () => {
   const slow = new MandateError('INTERNAL', 'The guard process did not start within 10 s.', {
     reason: 'guard',
   })
   expect(explain(slow)).toMatch(/ {2}fix: if the lines above show a problem with this machine, fix it/)
 })
 
-test('passwords within addresses are not repeated', () => {
+test('passwords in URLs are hidden', () => {
   expect(explain(unavailable('no answer from postgres://app:hunter2@db/x'))).toContain('app:***@db/x')
 })
 
@@ -66,6 +66,6 @@ test('the fix follows the kind of the cause', () => {
   expect(explain(unavailable('the leader is unknown', cause))).toContain(advice['read-only'])
 })
 
-test('the words of a message do not change the fix', () => {
+test('the fix does not depend on the wording of the message', () => {
   expect(explain(unavailable("the leader of 'ENOSPC' is unknown"))).toContain(advice.unavailable)
 })

@@ -1,4 +1,4 @@
-/** Errors for people: the cause first, then what to do. */
+/** Formats errors for the terminal: first the cause, then what to do. */
 import { isMandateError } from '../../errors.ts'
 import { printable } from '../../input/control-characters.ts'
 import { UsageError } from '../terminal/exit-codes.ts'
@@ -6,7 +6,7 @@ import { readable } from '../terminal/error-text.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 import { advice, fixOf } from './advice.ts'
 
-/** The message, its causes and the fix. Only a defect has a stack. */
+/** Returns the message, its causes and the fix. Only a bug gets a stack trace. */
 export function explain(error: unknown): string {
   const message = messageOf(error)
   const lines = [`mandate: ${message}`]
@@ -27,7 +27,7 @@ export function explain(error: unknown): string {
 }
 
 /**
- * Only messages about settings, the command line and missing rights may have several lines. All but the first are
+ * Only messages about settings, the command line and missing permissions may have several lines. All but the first are
  * indented, so that none looks like a message of its own.
  */
 function messageOf(error: unknown): string {

@@ -47,7 +47,7 @@ it('a replica is not ready before the leader has admitted it', () => {
   expect(health.notReady()).toBe('not admitted')
 })
 
-it('a program is not ready because its replica saw no other one at first', () => {
+it('a program does not become ready just because its replica saw no other at first', () => {
   health = new PeerHealth('a', 3)
   health.update({ answers: [answer('a', false, 0)], silent: [], noCluster: '1 of 3 replicas run' })
   health.update({ answers: [answer('b', true, 1)], silent: [], notAdmitted: 'not admitted' })

@@ -1,4 +1,4 @@
-/** The readiness and the metrics of one peer, from what the peers of its cluster answered last. */
+/** The readiness and the metrics of one peer, based on the latest status of its cluster's peers. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
@@ -14,7 +14,7 @@ import { foldSpreads, spreadMetrics } from './spread-reports.ts'
 /** In seconds. A fast SSD needs less than 1 ms, and a hard disk about 10 ms. */
 const WRITE_BOUNDS = [0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5]
 
-/** Undefined for a process without a peer. A replica that finds the others is a peer without `self`, too. */
+/** Returns undefined for a process without a peer. A replica that uses discovery is a peer even without `self`. */
 export function healthOfPeer(
   description: BackendDescription,
   { defaultCandidateId }: Backend<Guarantee>,
@@ -33,14 +33,14 @@ export class PeerHealth {
   #wasReady = false
   #isStopping = false
 
-  /** `expect`: how many replicas found the cluster, where they find each other. */
+  /** With discovery, `expect` is the number of replicas that bootstrap the cluster. */
   constructor(self: string, expect = 0) {
     this.#self = self
     this.#expect = expect
     subscribe('mandate:disk-write', this.#wrote)
   }
 
-  /** Call it for each answer of the peers. */
+  /** Call this with each new status of the peers. */
   update(view: ClusterView): void {
     this.#view = view
     this.#wasReady = this.notReadyYet() === undefined
@@ -56,11 +56,11 @@ export class PeerHealth {
   }
 
   /**
-   * For a process that also serves a program. A rolling update must wait for the vote of its peer. A later outage must
-   * not take the program out of its service.
+   * Readiness for a process that also serves a program. A rolling update must wait until its peer votes, but a later
+   * outage must not take the program out of its Service.
    */
   notReadyYet(): string | undefined {
-    // A replica that seems to be the first may only see the others late.
+    // A replica that seems to be the first may just not have discovered the others yet.
     return this.#wasReady ? undefined : (this.notReady() ?? this.#view?.noCluster)
   }
 
@@ -85,7 +85,7 @@ export class PeerHealth {
   /** For a process that counts its failures itself. */
   peerMetrics(): readonly MetricFamily[] {
     const own = this.#own
-    // Of a discovered cluster, only the voters are asked.
+    // In a discovered cluster only the voters are asked for their status, so a spare replica has none of its own.
     const isSpare = this.#expect > 0 && own === undefined
     const follows = isSpare ? this.#view?.answers.some(({ quorum }) => quorum) : own?.quorum
     return [
@@ -122,7 +122,7 @@ function metricsOf(own: PeerStatus): readonly MetricFamily[] {
     gauge('mandate_raft_term', 'The Raft term, or 0 with other engines.', term),
     gauge('mandate_raft_leader', 'Whether this peer leads Raft.', role === 'leader' ? 1 : 0),
     gauge('mandate_log_bytes', 'The size of the log.', logBytes),
-    // An engine without a limit says the largest number.
+    // An engine without a limit reports the largest safe integer.
     ...(logBytesMax === Number.MAX_SAFE_INTEGER
       ? []
       : [

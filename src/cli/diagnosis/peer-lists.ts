@@ -1,6 +1,6 @@
 /**
- * Peers with different lists of peers refuse each other, and know only that the checksums differ. This asks the other
- * peer for its list, and says what differs.
+ * Peers with different peer lists refuse each other, but know only that their checksums differ. This module fetches the
+ * other peer's list and describes the difference.
  */
 import type { Guarantee } from '../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend, StatusRequest } from '../../backends/embedded/cluster-view.ts'
@@ -18,12 +18,12 @@ export interface ComparedView extends ClusterView {
   readonly silent: readonly (ClusterView['silent'][number] & { readonly difference?: string })[]
 }
 
-/** A peer without a quorum looks for one before it answers. */
+/** This allows for a peer without a quorum, which looks for one before it answers. */
 const answerLimitMs = 3000
-/** No election has this name, because only the list is needed. */
+/** A name that no election has, because only the peer list is needed. */
 const noElection = '-'
 
-/** As `backend.status()`, with the difference of the lists as the reason of a peer that has another one. */
+/** Like `backend.status()`, but if a peer has a different peer list, its reason describes the difference. */
 export async function statusOf(
   backend: EmbeddedBackend<Guarantee>,
   request: StatusRequest,
@@ -52,9 +52,9 @@ export function engineOf({ engine, capabilities }: EmbeddedBackend<Guarantee>): 
   return capabilities.guarantee === 'advisory' ? 'bully-classic' : engine
 }
 
-/** Asks the peer at this address, whatever its cluster. */
+/** Fetches the peer list from this address, whichever cluster it belongs to. */
 async function listOf(backend: EmbeddedBackend<Guarantee>, address: string): Promise<Peers> {
-  // All engines have the same question and answer.
+  // The status request and its response are the same for all engines.
   const wire = { ...raftWire, engine: engineOf(backend) }
   const signal = AbortSignal.timeout(answerLimitMs)
   return new Promise((resolve, reject) => {

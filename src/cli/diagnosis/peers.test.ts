@@ -5,7 +5,7 @@ import { peersCheck } from './peers.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 import { advice } from './advice.ts'
 
-/** `lost`: the peers to which each one that answers has no connection. */
+/** `lost` maps each answering peer to the peers that it cannot reach. */
 function view(
   lost: Readonly<Record<string, string>>,
   silent: Readonly<Record<string, FailureKind>>,
@@ -54,13 +54,13 @@ it('the name of a host does not change the advice', () => {
   expect(fixFor('secret-rotator-1')).toBe(fixFor('billing-1'))
 })
 
-it('a peer that is shut out is named with the reason', () => {
+it('a peer that the others refuse is named with the reason', () => {
   const peers = [{ id: 'b', reachable: false, problem: 'its folder was restored' }]
   const answers = [{ peer: 'a', quorum: true, peers }] as unknown as ClusterView['answers']
   expect(peersCheck({ answers, silent: [] }).found).toBe('a has no connection to b (its folder was restored)')
 })
 
-it('names the problem that a peer has itself', () => {
+it("names a peer's own problem", () => {
   const answers = [{ peer: 'a', quorum: true, peers: [{ id: 'a', reachable: true, problem: 'it waits' }] }]
   expect(peersCheck({ answers: answers as never, silent: [] })).toMatchObject({
     ok: false,
@@ -73,7 +73,7 @@ it('names the one peer that refuses the credentials which the others accept', ()
   expect(fix).toMatch(/^compare the credentials of c /)
 })
 
-it('does not advise to start replicas that run in another cluster', () => {
+it('does not advise starting replicas that run in another cluster', () => {
   const strangers = view({}, { a: 'other-cluster-name' })
   expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
     found: 'no cluster yet: give it cluster=x',

@@ -30,7 +30,7 @@ export function peersCheck({ answers, silent, noCluster }: ComparedView): Check 
   }
   const missing = [...outages(silent), ...lostConnections(answers, silent)]
   const late = answers.filter(({ quorum }) => !quorum).map(({ peer }) => peer)
-  // A peer without a quorum is a consequence of the missing ones.
+  // If peers are missing, a lack of quorum is only a consequence, so it is not listed separately.
   if (missing.length === 0 && late.length > 0) missing.push(`no quorum yet on ${late.join(', ')}`)
   const own = ownProblems(answers)
   if (missing.length === 0 && own.length > 0)
@@ -78,7 +78,7 @@ export function outages(silent: ClusterView['silent']): string[] {
   )
 }
 
-/** Between peers that answer. Both ends report one, and it is named once. */
+/** Lists the broken connections between peers that answer. Both ends report each one, but it is listed once. */
 function lostConnections(answers: ClusterView['answers'], silent: ClusterView['silent']): string[] {
   const named = new Set(silent.map(({ peer }) => peer))
   return answers.flatMap(({ peer, peers }) => {

@@ -1,4 +1,4 @@
-/** Says why no candidate can be elected: which peers do not answer, and why. */
+/** Explains why no candidate can be elected, by reporting which peers do not answer and why. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
 import { connectionProblems } from '../../backends/embedded/connection-problems.ts'
@@ -8,20 +8,23 @@ import { ownProblems } from '../../cluster/wire/peer-problem.ts'
 import { statusOf } from './peer-lists.ts'
 
 export interface QuorumWatch {
-  /** `afterMs`: before the first question. @default the time in which a new cluster begins */
+  /** `afterMs` is the delay before the first poll. @default the time that a new cluster needs to start */
   start(afterMs?: number): void
   stop(): void
 }
 
-/** A new cluster needs a lease and an election to begin. */
+/** A new cluster needs one lease and one election to start. */
 const firstLookAfterMs = 1500
 const pauseMs = 1000
-/** While a vote moves to another replica, the peers have different addresses for it. */
+/**
+ * A problem must persist for this many polls, because peers briefly disagree on addresses while a vote moves to another
+ * replica.
+ */
 const PROBLEM_LOOKS = 5
-/** Before the same line is repeated in the log. */
+/** The time before the same line is logged again. */
 const repeatAfterMs = 10_000
 
-/** `hint`: added to the reason. `seen` is called with each answer of the peers. */
+/** `hint` is appended to the reason, and `seen` is called with each status of the peers. */
 export function watchQuorum(
   backend: Backend<Guarantee>,
   say: (line: string) => void,
@@ -74,7 +77,7 @@ export function watchQuorum(
   }
 }
 
-/** The roles change with each election that fails. */
+/** Roles are ignored when comparing lines, because they change with every failed election. */
 const withoutRoles = (line: string): string => line.replaceAll(/ \((follower|candidate|leader)\)/g, '')
 
 export function hasStatus(backend: Backend<Guarantee>): backend is EmbeddedBackend<Guarantee> {

@@ -1,4 +1,4 @@
-/** For commands that only read: a client of the backend, which is not a peer. */
+/** Opens the backend as a client rather than a peer, for commands that only read. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, BackgroundFailure, Guarantee, LeaseTiming } from '../../contract/backend.ts'
 import type { AdvisoryRank } from '../../contract/advisory-rank.ts'
@@ -13,13 +13,13 @@ import { hasStatus } from './quorum-watch.ts'
 import { tell } from '../terminal/streams.ts'
 import { backendFrom } from '../../url/backend-from.ts'
 
-/** `custom` for a module of the user's own. */
+/** Returns `custom` for a user's module. */
 export async function backendType(context: CommandContext): Promise<string> {
   const { type } = requireBackend(await resolveConfig(context))
   return type === 'module' ? 'custom' : type
 }
 
-/** `waitMs`: how long the user has asked the command to wait. */
+/** `waitMs` is how long the user has asked the command to wait. */
 export async function openReader(context: CommandContext, waitMs = 0): Promise<Backend<Guarantee>> {
   return readerOf(requireBackend(await resolveConfig(context)), waitMs)
 }
@@ -32,16 +32,19 @@ export function readerOf(description: BackendDescription, waitMs = 0): Promise<B
   })
 }
 
-/** A reader reports at its end what it could not reach. A mistake in its settings may falsify what it has read. */
+/**
+ * Prints only mistakes in the settings, which may make the result wrong. The command reports outages itself when it
+ * ends.
+ */
 export function tellMistake({ error }: BackgroundFailure): void {
   if (isMandateError(error, 'INVALID_OPTIONS')) tell(error.message)
 }
 
-/** Longer than the client of a service tries (5 s), so that its error is known. */
+/** Longer than the 5 s for which a store's client keeps trying, so that the client's own error arrives first. */
 export const ANSWER_LIMIT_MS = 8000
 const DISTANT_LIMIT_MS = 20_000
 
-/** Grows with the lease, because a distant store needs a long one. */
+/** The limit grows with the lease, because a long lease suggests a distant store. */
 export function answerLimitOf({ timing }: { readonly timing: Pick<LeaseTiming, 'leaseMs'> }): number {
   return Math.min(Math.max(ANSWER_LIMIT_MS, Math.round(timing.leaseMs / 4)), DISTANT_LIMIT_MS)
 }
@@ -49,7 +52,9 @@ export function answerLimitOf({ timing }: { readonly timing: Pick<LeaseTiming, '
 /** The time that an observer gets to connect to the next peer. */
 const CHANGE_OF_PEER_MS = 100
 
-/** Repeats `election.current()` while an embedded cluster has a quorum, because the peer that was asked may be cut off. */
+/**
+ * Retries `election.current()` while an embedded cluster has a quorum, because the peer that was asked may be cut off.
+ */
 export async function readState<G extends Guarantee>(
   election: Election<G>,
   backend: Backend<G>,
@@ -67,30 +72,30 @@ export async function readState<G extends Guarantee>(
   }
 }
 
-/** For messages. */
+/** Names the servers for use in messages. */
 export async function askedServers(context: CommandContext): Promise<string> {
   const description = requireBackend(await resolveConfig(context))
   return backendKind(description)?.servers?.(description).join(', ') || 'the servers'
 }
 
 /**
- * The reason why no server answered.
- * @throws the error itself if a server has refused
+ * Returns an error that explains why no server answered.
+ * @throws the error itself if a server has refused the request
  */
 export function silence(error: unknown, afterMs: number, servers = 'the servers'): unknown {
   const codes = ['CANCELLED', 'BACKEND_UNAVAILABLE', 'TIMEOUT'] as const
   if (!codes.some((code) => isMandateError(error, code))) throw error
   if (!isMandateError(error, 'CANCELLED')) return error
   const { message } = error.cause instanceof Error ? error.cause : error
-  // Our own limit was over while the client still tried.
+  // Our own time limit passed while the client was still trying.
   return new MandateError('TIMEOUT', `no answer from ${servers} within ${afterMs / 1000} s (${message})`, {
     afterMs,
   })
 }
 
 /**
- * A token is a decimal string, because a number of JSON is too small for it. A leader of an advisory election has a
- * rank instead, and an empty token and scope, which every guard refuses.
+ * The token is a decimal string, because it does not fit into a JSON number. An advisory leader has a rank instead, and
+ * an empty token and scope, which every guard refuses.
  */
 export interface LeaderJson {
   readonly id: string

@@ -1,23 +1,24 @@
-/** Reports background failures, which may come ten times a second while a peer is down. */
+/** Throttles the reports of background failures, which may occur ten times a second while a peer is down. */
 import type { Backend, BackgroundFailure, Guarantee } from '../../contract/backend.ts'
 import { Repetitions } from '../../runtime/repetitions.ts'
 import { createElection, isMandateError } from '../../index.ts'
 import { readable } from '../terminal/error-text.ts'
 
-/** Between two questions to a store that is away. */
+/** The delay between two probes of an unavailable store. */
 const askAgainMs = 1000
 const answerLimitMs = 5000
 /**
- * A store may answer reads and refuse writes. If it answers at once after a failure, or fails again within this time, it
- * is back only after this time without a failure. A failure that lasts is reported once, so a leader must exist, too.
+ * A store may serve reads while it refuses writes. So if it answers right after a failure, or fails again within this
+ * time, it counts as recovered only after this long without a failure. A lasting failure is reported only once, so
+ * there must also be a leader.
  */
 const RELAPSE_MS = 30_000
 
 type StoreAnswer = 'led' | 'vacant' | 'none'
 
 /**
- * Reports a failure at once, and the same one again after a minute at the earliest. With `answers`, it also reports that
- * a store is back.
+ * Reports a failure immediately, and the same failure at most once a minute. With `answers`, it also reports when the
+ * store has recovered.
  */
 export function reportSparingly(
   say: (text: string) => void,

@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { httpAccessIfAsked } from './access.ts'
 import type { Source } from '../config/read-settings.ts'
 
-it('run and peer answer only if the flag --http says so, because MANDATE_HTTP may be meant for serve', () => {
+it('run and peer listen only with the --http flag, because MANDATE_HTTP may be meant for serve', () => {
   const address = { host: '127.0.0.1', port: 4040 }
   const settings = (source: Source) => ({
     http: { value: address, source },

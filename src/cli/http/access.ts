@@ -10,22 +10,22 @@ import type { ListenAddress } from '../config/listen-address.ts'
 
 export interface HttpAccess {
   readonly address: ListenAddress
-  /** Undefined: no token is needed. */
+  /** Undefined if no token is needed. */
   readonly bearer: BearerCheck | undefined
-  /** Accepts the token that may also ask leaders to resign. Undefined: nobody may. */
+  /** Accepts the token that may also ask leaders to resign. Undefined if there is no such token. */
   readonly operator?: BearerCheck | undefined
 }
 
 type HttpSettings = Pick<Resolved, 'http' | 'httpTokenFile' | 'httpOperatorTokenFile' | 'httpInsecure'>
 
-/** @throws INSECURE_LISTENER if other machines can ask and no token is set */
+/** @throws INSECURE_LISTENER if other machines can reach the address and no token is set */
 export function httpAccess(
   { http, httpTokenFile, httpOperatorTokenFile, httpInsecure }: HttpSettings,
   { env, cwd }: Pick<CommandContext, 'env' | 'cwd'>,
   warn: (text: string) => void,
 ): HttpAccess {
   const check = ({ value: file, source }: HttpSettings['httpTokenFile'], variables: typeof env) => {
-    // A relative path in a configuration file counts from that file.
+    // A path in a configuration file is relative to that file.
     const from = source.startsWith('file ') ? dirname(source.slice('file '.length)) : cwd
     return bearerCheck({ file, env: variables, cwd: from, nowMs: () => performance.now(), warn })
   }
@@ -49,8 +49,8 @@ export function httpAccess(
 }
 
 /**
- * For commands that answer only with the flag `--http`. `MANDATE_HTTP` may be meant for a `serve` with the same
- * environment.
+ * For commands that listen only if the `--http` flag is given. `MANDATE_HTTP` is not enough, because it may be meant
+ * for a `serve` in the same environment.
  * @throws INSECURE_LISTENER
  */
 export function httpAccessIfAsked(

@@ -16,7 +16,7 @@ const from = (
 ) => bearerCheck({ file, env, cwd: folder, nowMs, warn: (text) => void warnings.push(text) })
 
 describe('the token', () => {
-  it('is none where none is set', () => {
+  it('is undefined if none is set', () => {
     expect(from(undefined)).toBeUndefined()
     expect(from(undefined, { MANDATE_HTTP_TOKEN: '' })).toBeUndefined()
   })
@@ -38,7 +38,7 @@ describe('the token', () => {
     }
   })
 
-  it('follows its file when that is replaced, and keeps the old one while there is nothing good', () => {
+  it('is reloaded when its file is replaced, and stays valid while the new file is unusable', () => {
     let nowMs = 0
     writeFileSync(join(folder, 'token'), `${token}\n`)
     const warnings: string[] = []

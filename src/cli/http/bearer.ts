@@ -1,4 +1,4 @@
-/** The bearer token of `serve`: reads it, and checks requests for it. */
+/** Reads the bearer token of `serve`, and checks requests against it. */
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { resolve } from 'node:path'
 import { MandateError, messageOf } from '../../errors.ts'
@@ -8,7 +8,7 @@ import { readFileOrPipe } from '../../system/files/stat-workaround.ts'
 
 export const tokenVariable = 'MANDATE_HTTP_TOKEN'
 
-/** Kubernetes replaces the file of a secret when the secret changes. */
+/** The file is reread periodically, because Kubernetes replaces it when the Secret changes. */
 const rereadMs = 5000
 const minLength = 16
 const maxLength = 4096
@@ -17,7 +17,7 @@ export interface TokenSource {
   readonly file: string | undefined
   readonly env: Readonly<Record<string, string | undefined>>
   readonly cwd: string
-  /** Monotonic. */
+  /** Reads the monotonic clock. */
   readonly nowMs: () => number
   readonly warn: (text: string) => void
 }
@@ -55,7 +55,7 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Known
         wanted = digestOf(tokenIn(path))
         problem = undefined
       } catch (error) {
-        // The file may be being replaced.
+        // The file may be in the middle of being replaced.
         if (problem !== messageOf(error)) warn(`the former token stays valid, because ${messageOf(error)}`)
         problem = messageOf(error)
       }
@@ -67,7 +67,7 @@ export function bearerCheck({ file, env, cwd, nowMs, warn }: TokenSource): Known
 const known = (digest: Buffer, check: BearerCheck): KnownToken =>
   Object.assign(check, { firstDigest: digest.toString('hex') })
 
-/** Digests have the same length, so the time of the comparison says nothing about the token. */
+/** Compares digests, which all have the same length, so that the timing reveals nothing about the token. */
 function brings(authorization: string | undefined, wanted: Buffer): boolean {
   const given = /^Bearer +([^\s]+)$/i.exec(authorization ?? '')?.[1]
   return given !== undefined && timingSafeEqual(digestOf(given), wanted)

@@ -1,12 +1,12 @@
-/** Keeps pages of other sites from changing something through the browser of an operator. */
+/** Prevents cross-site request forgery through an operator's browser. */
 import type { IncomingHttpHeaders } from 'node:http'
 
 /**
- * A proxy may add the token to every request, so the token alone does not show that the operator wants the change. Undefined: the
- * request is not from another site.
+ * Returns the reason to refuse a request that may come from another site, or undefined. The token alone proves nothing,
+ * because a proxy may add it to every request.
  */
 export function crossSiteProblem(headers: IncomingHttpHeaders): string | undefined {
-  // A page can send this header to another site only if that site allows it, and this one allows nothing.
+  // A page can send this header to another site only if that site allows it with CORS, which this one never does.
   if (headers['x-requested-with'] === undefined)
     return 'send the header X-Requested-With with any value, which pages of other sites cannot do'
   const { origin, host } = headers

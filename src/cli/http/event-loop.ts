@@ -1,6 +1,6 @@
-/** Measures how late the event loop of this process is. */
+/** Measures this process's event loop lag. */
 
-/** One late tick says little. Several in a row say that this process gets no CPU time. */
+/** One late tick means little, but several in a row show that this process is starved of CPU time. */
 const TICKS = 3
 const TICK_MS = 1000
 
@@ -25,12 +25,12 @@ export class EventLoop {
     this.#tickDueMs = nowMs + TICK_MS
   }
 
-  /** How late the latest ticks were at most. */
+  /** The largest lag among the latest ticks. */
   get lagMs(): number {
     return Math.max(0, ...this.#lagsMs)
   }
 
-  /** Why this process should be started again. */
+  /** Returns the reason why this process should be restarted, if there is one. */
   problem(leaseMs: number): string | undefined {
     const lagMs = this.#lagsMs.length < TICKS ? 0 : Math.min(...this.#lagsMs)
     if (lagMs <= leaseMs / 2) return undefined

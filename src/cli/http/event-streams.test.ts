@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http'
 import { expect, test } from 'vitest'
 import { EventStreams } from './event-streams.ts'
 
-/** A reader that takes what it is sent only while the test lets it. */
+/** A client that consumes its events only while the test allows it. */
 class Reader extends EventEmitter {
   readonly got: string[] = []
   writableNeedDrain = false
@@ -11,7 +11,7 @@ class Reader extends EventEmitter {
   isEnded = false
 
   write(text: string): boolean {
-    // As a response does: nobody listens for this error, so it would end the process.
+    // A real response does the same. Nobody listens for this error, so it would crash the process.
     if (this.isEnded) throw new Error('write after end')
     this.got.push(text)
     return !this.writableNeedDrain
@@ -27,7 +27,7 @@ class Reader extends EventEmitter {
   }
 }
 
-test('a reader that is slow gets the newest state only, however many there were', () => {
+test('a slow reader gets only the newest state, however many it has missed', () => {
   const streams = new EventStreams({ max: 1, keepAliveMs: 60_000 })
   const reader = new Reader()
   streams.open(reader as unknown as ServerResponse, { at: 0 })

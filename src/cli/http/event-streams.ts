@@ -1,6 +1,6 @@
 /**
- * Server-sent events. A stream begins with the present state, so a client has nothing to resume. A slow client gets only the
- * latest state, and one that does not read is disconnected.
+ * Server-sent events. A stream begins with the current state, so a client has nothing to resume. A slow client gets
+ * only the latest state, and one that does not read is disconnected.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import { printableJson } from '../../input/control-characters.ts'
@@ -9,15 +9,15 @@ import { problem } from './router.ts'
 
 export interface EventStreamsOptions {
   readonly max: number
-  /** Between two comments, because proxies close silent connections. */
+  /** The interval between keep-alive comments, which are needed because proxies close silent connections. */
   readonly keepAliveMs: number
 }
 
 interface Stream {
   readonly response: ServerResponse
-  /** An event that waits until the client has read the one before. */
+  /** The event to send once the client has read the previous one. */
   pending: string | undefined
-  /** Whether the last keep-alive found it blocked. */
+  /** Whether the stream was blocked at the last keep-alive. */
   isStuck: boolean
 }
 
@@ -41,7 +41,7 @@ export class EventStreams {
     return this.#isClosed || this.#streams.size >= this.#options.max
   }
 
-  /** Opens a stream that begins with this state. `command`: the name of the command, for an error. */
+  /** Opens a stream that begins with this state. `command` names the command in an error response. */
   answer(request: IncomingMessage, command: string, state: () => object): Answer | Takeover {
     if (this.isFull) return problem(command, 503, 'too many streams are open; ask again later')
     if (request.method === 'HEAD') return { status: 200, contentType: 'text/event-stream', body: '' }
@@ -51,7 +51,7 @@ export class EventStreams {
           'content-type': 'text/event-stream',
           'cache-control': 'no-store',
           'x-content-type-options': 'nosniff',
-          // Otherwise nginx keeps events until its buffer is full.
+          // Without this header, nginx holds events back until its buffer is full.
           'x-accel-buffering': 'no',
         })
         this.open(response, state())
@@ -59,7 +59,7 @@ export class EventStreams {
     }
   }
 
-  /** Call it after the head of the response was written. */
+  /** Call this after the response headers have been written. */
   open(response: ServerResponse, state: object): void {
     const stream: Stream = { response, pending: undefined, isStuck: false }
     this.#streams.add(stream)
@@ -102,7 +102,7 @@ export class EventStreams {
 }
 
 function sendTo(stream: Stream, event: string): void {
-  // It replaces an event that waits, so a slow client takes the memory of one event.
+  // The new event replaces any pending one, so a slow client never needs memory for more than one.
   stream.pending = event
   if (!stream.response.writableNeedDrain) flush(stream)
 }

@@ -10,7 +10,7 @@ const asked = { authorization: secret, 'x-requested-with': 'test' }
 
 /** `a` leads `billing`, and `b` waits. */
 async function setUp({ hasToken = true } = {}) {
-  // A lease that a busy machine does not end.
+  // The lease is long enough to survive a busy machine.
   const backend = memory({ timing: { leaseMs: 60_000 } })
   const [a, b] = ['a', 'b'].map((id) =>
     createElection({ name: 'billing', backend, candidate: { id }, logger: false }),
@@ -116,7 +116,7 @@ test.each([
   '{"token":7}',
   '{"meta":{"by":"ops"},"to":"b"}',
   'if_token=7',
-])('the condition in the body %s is refused, and not dropped', async (body) => {
+])('a condition in the body %s is refused rather than ignored', async (body) => {
   const { leadership, post } = await setUp()
   const answer = await post('/v1/resign?election=billing', asked, 'POST', body)
   expect(answer.status).toBe(400)

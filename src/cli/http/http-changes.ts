@@ -35,13 +35,15 @@ export interface OwnLeadership {
 
 export interface Operated {
   readonly backend: Backend<Guarantee>
-  /** The only one that can be handed over here; null: every election of the backend. */
+  /** The only election that can be handed over here, or null for every election of the backend. */
   readonly election: string | null
-  /** The leadership of this process. Most stores carry no requests, so there it can only ask itself. */
+  /**
+   * This process's own leadership. Most stores cannot deliver requests, so on those the process can only ask itself.
+   */
   readonly own?: () => OwnLeadership | undefined
 }
 
-/** Null: the leader cannot be asked from here. */
+/** Returns null if the leader cannot be reached from here. */
 export function operationsOf({ backend, own }: Operated): Operations | null {
   if (!hasTokens(backend) || (backend.requestHandover ?? own?.()) === undefined) return null
   return { transfer: backend.capabilities.transfer !== 'none' }
@@ -81,7 +83,7 @@ async function change(
 
 function statusOf(code: string): number {
   if (code.startsWith('INVALID_')) return 400
-  // A client repeats a request after 503, which cannot help here.
+  // Clients retry after a 503, which cannot help with a refusal.
   if (code === 'FORBIDDEN' || code === 'UNAUTHORIZED') return 403
   return code === 'UNSUPPORTED' ? 501 : 503
 }
@@ -92,7 +94,10 @@ function askOwn(leadership: OwnLeadership, token: bigint, to: string | null): Op
   return 'told'
 }
 
-/** A body is ignored, because webhooks send one. But a condition in it must not be dropped. */
+/**
+ * A body is ignored, because webhooks send one. But if it contains a condition, the request is refused rather than
+ * carried out unconditionally.
+ */
 async function conditionInBody(request: IncomingMessage): Promise<string | undefined> {
   const body = await textOf(request, BODY_BYTES_MAX).catch(() => undefined)
   if (body === undefined)
@@ -105,7 +110,7 @@ async function conditionInBody(request: IncomingMessage): Promise<string | undef
   return hasCondition ? 'the body is not read: put if-token and to in the query string' : undefined
 }
 
-/** A text says what is wrong. */
+/** Returns the command, or a message that says what is wrong with the query. */
 function commandOf(name: OperatorCommand['command'], query: URLSearchParams): OperatorCommand | string {
   const example = `/v1/${name}?election=billing${name === 'transfer' ? '&to=web-2' : ''}`
   const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')

@@ -1,8 +1,9 @@
 /**
- * The HTTP server of `serve`. Everything is bounded. Every answer about a leadership is computed in the turn that writes it.
+ * The HTTP server of `serve`. All its resources are bounded, and every response about a leadership is computed in the
+ * turn that writes it.
  *
- * An answer that waits behind another one on its connection would be stale when it is written. So a connection carries one
- * request at a time, and is closed if the client sends another one before the answer.
+ * A response that was queued behind another on its connection would be stale by the time it is written. A connection
+ * therefore carries one request at a time, and is closed if the client pipelines a second one.
  */
 import { createServer } from 'node:http'
 import type { IncomingMessage, Server, ServerResponse } from 'node:http'
@@ -25,10 +26,12 @@ export interface Takeover {
 }
 
 export interface HttpLimits {
-  /** Above it, the oldest connection without a stream is closed, so that idle clients cannot keep a probe out. */
+  /**
+   * Above this limit, the oldest connection without a stream is closed, so that idle clients cannot lock out a probe.
+   */
   readonly connections: number
   readonly headerBytes: number
-  /** For the head of a request, and for an idle connection. */
+  /** The time limit for a request's headers, and for an idle connection. */
   readonly requestMs: number
 }
 
@@ -44,11 +47,11 @@ export interface RunningServer {
 }
 
 export interface HttpHandlers {
-  /** The one that sets the address, for errors. Default: `http` */
+  /** The flag that sets the address, for error messages. Defaults to `http`. */
   readonly flag?: string
-  /** A promise is for a request that changes something. It must not reject. */
+  /** Returns a promise only for a request that changes something. The promise must not reject. */
   answer(request: IncomingMessage): Answer | Takeover | Promise<Answer>
-  /** Called if the server fails, such as without a free file descriptor. It goes on. */
+  /** Called on a server error, such as running out of file descriptors. The server keeps running. */
   failed(error: Error): void
 }
 
@@ -58,7 +61,7 @@ export async function startHttpServer(
   { flag = 'http', answer, failed }: HttpHandlers,
   limits: HttpLimits = httpLimits,
 ): Promise<RunningServer> {
-  /** Connections with a stream, or with an answer that takes long. */
+  /** The connections that carry a stream or a slow response. */
   const streaming = new WeakSet<Socket>()
   const server = createServer(
     {
@@ -109,7 +112,7 @@ export async function startHttpServer(
   }
 }
 
-/** Writes head and body at once. */
+/** Writes the headers and the body at once. */
 function write(
   request: IncomingMessage,
   response: ServerResponse,
@@ -122,7 +125,7 @@ function write(
     'content-length': Buffer.byteLength(body),
     'cache-control': 'no-store',
     'x-content-type-options': 'nosniff',
-    // The body may not have been read.
+    // The request's body may not have been read, so the connection cannot be reused.
     ...(hasBody ? { connection: 'close' } : {}),
     ...headers,
   })

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 /** Relative to this file, which is bundled into lib/cli/ or lib/chunks/. */
 const folder = new URL('../playground/', import.meta.url)
 
-/** By name. @throws if the package has no pages */
+/** Maps each file's name to its content. @throws if the package has no pages */
 export function readPageFiles(): ReadonlyMap<string, string> {
   return new Map(readdirSync(folder).map((name) => [name, readPageFile(name)]))
 }

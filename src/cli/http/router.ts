@@ -1,4 +1,4 @@
-/** Answers requests by their paths. Every command that listens has the probes `/livez` and `/readyz`, and `/metrics`. */
+/** Routes requests by path. Every command that listens serves `/livez`, `/readyz` and `/metrics`. */
 import type { IncomingMessage } from 'node:http'
 import { isLoopback } from '../../cluster/tcp/address.ts'
 import { prometheusContentType } from '../../observability/prometheus-text.ts'
@@ -14,26 +14,26 @@ export type Route = (request: IncomingMessage) => Answer | Takeover
 export type Change = (query: URLSearchParams, request: IncomingMessage) => Promise<Answer>
 
 export interface RouterOptions {
-  /** The name of the command, for its answers. */
+  /** The command's name, which is included in its responses. */
   readonly command: string
   readonly bearer: BearerCheck | undefined
-  /** For `changes`. Undefined: they are refused. */
+  /** Checks the token for `changes`. If it is undefined, they are all refused. */
   readonly operator?: BearerCheck | undefined
   /** Whether only this machine can reach the server. */
   readonly isLocal: boolean
-  /** Further routes, by paths whose segments are percent-encoded. */
+  /** Additional routes, keyed by path with percent-encoded segments. */
   readonly routes: ReadonlyMap<string, Route>
-  /** Answered to POST with the token of an operator. By path, as `routes`. */
+  /** The routes that need a POST and the operator's token, keyed like `routes`. */
   readonly changes?: ReadonlyMap<string, Change>
-  /** What a browser needs to ask for the token. Answered instead of an error to requests without it. */
+  /** What a browser needs to prompt for the token. Requests without the token get these instead of an error. */
   readonly withoutToken?: ReadonlyMap<string, () => Answer>
   /** Why this process is not live, or not ready. */
   readonly live: () => string | undefined
   readonly ready: () => string | undefined
   readonly metrics: () => string
-  /** Called for a defect. The request gets an answer, because it must not end a leadership. */
+  /** Called for a bug. The request gets an error response, because the bug must not end a leadership. */
   readonly failed: (error: unknown) => void
-  /** `route` is one of a closed set of words. */
+  /** `route` comes from a fixed set, so it can be used as a metric label. */
   readonly counted: (route: string, status: number) => void
 }
 
@@ -87,7 +87,7 @@ function defect(error: unknown, { command, failed }: RouterOptions): Answer {
   return problem(command, 500, 'a bug in mandate: see its log')
 }
 
-/** The reason is only for clients that have the token, or are on this machine if there is none. */
+/** The reason is shown only to clients that have the token or, if no token is set, are on this machine. */
 function health(
   wrong: string | undefined,
   request: IncomingMessage,
@@ -112,7 +112,7 @@ function refusal(
       headers: { allow: methods.join(', '), connection: 'close' },
     }
   }
-  // The token of a leadership is not a secret.
+  // `if-token` is exempt, because a fencing token is not a secret.
   if ([...query.keys()].some((key) => key !== 'if-token' && /token|secret|auth|password/i.test(key))) {
     const advice = 'URLs end up in logs. Send the token as a header: Authorization: Bearer …'
     const other = isChange ? '. The token of a leadership is named if-token' : ''
@@ -144,7 +144,7 @@ function refusal(
 }
 
 function namesLoopback(host: string | undefined): boolean {
-  // HTTP/1.0 has none, as in HAProxy's plain check. No browser uses it.
+  // HTTP/1.0 requests, such as HAProxy's plain check, have no Host header. Browsers always send one.
   if (host === undefined) return true
   const name = /^(?:\[([^\]]*)\]|([^:]*))(?::\d*)?$/.exec(host)
   return isLoopback(name?.[1] ?? name?.[2] ?? '')
@@ -156,7 +156,7 @@ function split(url: string): { readonly pathname: string; readonly query: URLSea
   return { pathname, query: new URLSearchParams(at === -1 ? '' : url.slice(at + 1)) }
 }
 
-/** Clients differ in which characters they encode. */
+/** Normalizes the percent-encoding, because clients differ in which characters they encode. */
 function normal(path: string): string {
   try {
     return path
@@ -180,7 +180,7 @@ export function json(command: string, status: number, value: object): Answer {
   return { status, body: `${printableJson(envelope(command, value))}\n` }
 }
 
-/** The head of every machine-readable answer. */
+/** Adds the fields that every JSON response begins with. */
 export function envelope(command: string, value: object): object {
   return { schemaVersion: 1, command, version, ...value }
 }

@@ -1,4 +1,4 @@
-/** The HTTP side of a command: its routes, the probes and the metrics. */
+/** Starts a command's HTTP server, with its routes, probes and metrics. */
 import { Counter, gauge, prometheusText } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
 import { version } from '../../version.ts'
@@ -17,28 +17,28 @@ import { router } from './router.ts'
 import type { Route } from './router.ts'
 
 export interface HttpService {
-  /** The name of the command, for its answers. */
+  /** The command's name, which is included in its responses. */
   readonly command: string
-  /** `/livez` fails if the event loop is later than half of it. */
+  /** `/livez` fails if the event loop lags by more than half of this lease. */
   readonly leaseMs: number
-  /** Beside `/livez`, `/readyz`, `/metrics` and `/ui`, by paths whose segments are percent-encoded. */
+  /** Routes besides `/livez`, `/readyz`, `/metrics` and `/ui`, keyed by path with percent-encoded segments. */
   readonly routes?: ReadonlyMap<string, Route>
-  /** Why this process should be started again; undefined: it is healthy. */
+  /** Returns the reason why this process should be restarted, or undefined if it is healthy. */
   live(): string | undefined
-  /** Why this process is not ready; undefined: it is. */
+  /** Returns the reason why this process is not ready, or undefined if it is. */
   ready(): string | undefined
-  /** Those of the process and of the server are added. */
+  /** The command's own metrics. Those of the process and the server are added to them. */
   metrics(): readonly MetricFamily[]
   /** For `/ui`. */
   overview(): Overview
   /** The leaders that an operator with the token can ask to resign. */
   readonly operated?: Operated
-  /** Called for a defect, and if the server fails, such as without a free file descriptor. It goes on. */
+  /** Called for a bug, or for a server error such as running out of file descriptors. The server keeps running. */
   failed(error: unknown): void
 }
 
 export interface HttpServer extends Pick<RunningServer, 'address' | 'url' | 'close'> {
-  /** Call it after each change of the overview, so that an open `/ui` shows it at once. */
+  /** Call this after each change of the overview, so that an open `/ui` shows it at once. */
   refresh(): void
 }
 

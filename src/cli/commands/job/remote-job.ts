@@ -37,7 +37,7 @@ export class RemoteJob {
   constructor(given: Backend<Guarantee>, name: string, job: string) {
     checkJobName(job)
     const backend = checkedBackend(given)
-    // The command may run beside a replica, whose default id it must not take.
+    // The command may run on the same host as a replica, so it must not take that replica's default id.
     const candidate = { id: `operator-${backend.env.random.id()}` }
     const controls = new StoredControls(backend, name, {
       lock: (election) => createElection({ name: election, backend, candidate, logger: false }),

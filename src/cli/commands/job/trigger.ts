@@ -8,7 +8,9 @@ import { tell } from '../../terminal/streams.ts'
 import { timeText } from './describe.ts'
 import { LOOK_MS, type JobResult, type RemoteJob } from './remote-job.ts'
 
-/** `waitMs` bounds each time without progress. The run itself, and the delay before a retry, take as long as they take. */
+/**
+ * `waitMs` limits each period without progress. There is no limit on the run itself, or on the delay before a retry.
+ */
 export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise<JobResult> {
   const id = await remote.operator.trigger(remote.job)
   let attempt: JobHistoryEntry | undefined

@@ -36,7 +36,7 @@ describe('a served candidate', () => {
     await clock.advanceAsync(0)
     expect(candidate.leads()).toBe(7n)
     let during: unknown = 'not asked'
-    // A request that is read before the timers of a process that was stopped for two seconds.
+    // Simulates a request that is read before any timer fires, in a process that was paused for two seconds.
     clock.setTimer(100, () => (during = candidate.permit()))
     clock.stall(2000)
     await clock.advanceAsync(0)
@@ -44,7 +44,7 @@ describe('a served candidate', () => {
     expect(candidate.leads()).toBeUndefined()
   })
 
-  it('answers at once that it was asked to stop, and releases when the last permit is over', async () => {
+  it('stops giving permits as soon as it is asked to stop, and releases when the last one has expired', async () => {
     const { arbiter, clock, candidate, leading, stop, events } = await serving()
     const { candidacy } = arbiter
     candidacy.win(7n)

@@ -1,20 +1,22 @@
-/** The candidate of `serve`. Its work is to answer whether it leads, and for how long a program may act upon that. */
+/**
+ * The candidate of `serve`. Its only work is to tell a program whether it leads, and for how long that answer is valid.
+ */
 import type { Leadership } from '../../../election/leadership.ts'
 import type { Clock } from '../../../seams/clock.ts'
 
-/** This candidate leads at the instant of the answer. */
+/** A promise to a program that this candidate leads at the moment of the response, and for a short time afterwards. */
 export interface Permit {
   readonly token: bigint
   readonly tokenScope: string
-  /** Counts from when the question was sent. No other candidate leads before it is over. */
+  /** Counted from when the program sent its request. No other candidate can lead before this time is over. */
   readonly validForMs: number
 }
 
 export interface CandidateOptions {
   readonly id: string
-  /** The longest permit. */
+  /** The longest validity of a permit. */
   readonly validForMs: number
-  /** Includes the clocks of the programs that ask. */
+  /** This bound also applies to the clocks of the programs that ask. */
   readonly maxClockDrift: number
   readonly clock: Pick<Clock, 'monotonicMs' | 'setTimer'>
   /** Called after each change of `leads()`. */
@@ -28,7 +30,7 @@ export type LeadershipEvent =
 export class ServedCandidate {
   readonly id: string
   readonly #options: CandidateOptions
-  /** Between our clock and that of a program. */
+  /** The largest relative drift between our clock and a program's. */
   readonly #drift: number
   #leadership: Leadership | undefined
   #isStopping = false
@@ -40,7 +42,10 @@ export class ServedCandidate {
     this.#drift = 2 * options.maxClockDrift
   }
 
-  /** Call it in the turn that writes the answer. It compares the deadline with the clock, even if no timer has fired yet. */
+  /**
+   * Call this in the same turn that writes the response. It checks the clock, so it does not depend on a timer having
+   * fired.
+   */
   permit(): Permit | undefined {
     if (this.leads() === undefined || this.#leadership === undefined) return undefined
     const { token, tokenScope } = this.#leadership
@@ -51,30 +56,30 @@ export class ServedCandidate {
     return { token, tokenScope, validForMs }
   }
 
-  /** The token with which it leads. It is not a permit, so no program may act upon it. */
+  /** Returns the token if this candidate leads. This is not a permit, so no program may act on it. */
   leads(): bigint | undefined {
     const leadership = this.#leadership
     return leadership?.isValid() === true && !this.#isStopping ? leadership.token : undefined
   }
 
-  /** The scope of the latest leadership; '' before the first one. */
+  /** The scope of the latest leadership, or '' before the first one. */
   get tokenScope(): string {
     return this.#leadership?.tokenScope ?? ''
   }
 
-  /** 0 if it does not lead. */
+  /** Returns 0 if this candidate does not lead. */
   remainingMs(): number {
     return this.leads() === undefined ? 0 : (this.#leadership?.remainingMs() ?? 0)
   }
 
-  /** From here on it answers that it does not lead. */
+  /** From now on, this candidate reports that it does not lead. */
   stopAnswering(): void {
     this.#isStopping = true
   }
 
   /**
-   * The work of `lead()`. It ends when the leadership and the last permit are over. Until then the lease is kept, so that no
-   * successor leads while a program acts upon a permit.
+   * The work for `lead()`. It ends once the leadership has ended and the last permit has expired. The lease is kept
+   * until then, so that no successor leads while a program is still acting on a permit.
    */
   readonly work = async (leadership: Leadership): Promise<never> => {
     const { clock, changed } = this.#options

@@ -1,4 +1,6 @@
-/** The state of the election for `serve`: its own leadership, which is certain, or else the observed one. */
+/**
+ * The state of the election for `serve`. Its own leadership is certain, so that takes precedence over what it observes.
+ */
 import type { Exclusivity, Metadata } from '../../../contract/backend.ts'
 import type { ElectionState } from '../../../election/observe.ts'
 import { readable } from '../../terminal/error-text.ts'
@@ -13,12 +15,12 @@ export interface ElectionJson {
   readonly state: 'led' | 'vacant' | 'unknown'
   readonly leader: LeaderJson | null
   readonly reason: string | null
-  /** Null: this process only observes. */
+  /** Null if this process only observes. */
   readonly candidate: {
     readonly id: string
     readonly leads: boolean
     readonly token: string | null
-    /** How long a program may act upon `leads`, from when it sent the question; null if it may not. */
+    /** How long a program may act on `leads`, counted from when it sent its request. Null if it may not act at all. */
     readonly validForMs: number | null
   } | null
 }
@@ -26,13 +28,13 @@ export interface ElectionJson {
 /** This process as a candidate. */
 export interface ViewedCandidate {
   readonly id: string
-  /** The token with which it leads at this instant. */
+  /** Returns the token if this candidate leads right now. */
   leads(): bigint | undefined
   /** The scope of the latest leadership. */
   readonly tokenScope: string
-  /** 0 if it does not lead. */
+  /** Returns 0 if this candidate does not lead. */
   remainingMs(): number
-  /** Absent: no program may act upon an answer, as under `run`, where the command does the leader's work. */
+  /** Absent if no program may act on a response, as under `run`, where the command does the leader's work. */
   permit?(): Permit | undefined
 }
 
@@ -75,7 +77,7 @@ export class ElectionView {
     return this.#observed?.type ?? 'unknown'
   }
 
-  /** With a permit, if this candidate leads. */
+  /** Returns the state for a direct response, which includes a permit if this candidate leads. */
   answer(): ElectionJson {
     const { candidate } = this.#options
     if (candidate?.permit === undefined) return this.news()
@@ -83,7 +85,7 @@ export class ElectionView {
     return this.#json(permit?.token, permit?.validForMs ?? null)
   }
 
-  /** Without a permit, because it may be read at any later time. */
+  /** Returns the state for an event, which carries no permit because it may be read at any later time. */
   news(): ElectionJson {
     return this.#json(this.#options.candidate?.leads(), null)
   }
@@ -117,7 +119,7 @@ export class ElectionView {
     if (observed.type === 'unknown') {
       return { state: 'unknown', leader: null, reason: readable(observed.cause) }
     }
-    // The leadership has just ended, or it is that of an earlier process with this id.
+    // The leadership has just ended, or belongs to an earlier process with this id.
     if (observed.leader.id === candidate?.id) {
       const reason = 'the backend still names this candidate, which does not lead'
       return { state: 'unknown', leader: null, reason }

@@ -5,7 +5,7 @@ const options = { leaseMs: 15_000, toleranceMs: 20_000 }
 const facts = { nowMs: 0, leads: false, isNamed: false, failedAtMs: Number.NEGATIVE_INFINITY }
 const named = { ...facts, isNamed: true }
 
-// The table of client-go's HealthzAdaptor.
+// These cases follow the table of client-go's HealthzAdaptor.
 test('a waiting candidate is healthy', () => {
   const liveness = new Liveness(options)
   expect(liveness.problem(facts)).toBeUndefined()
@@ -22,7 +22,7 @@ test('a leader is healthy until its lease has been over for longer than the tole
   expect(liveness.problem({ ...facts, nowMs: 40_000 })).toBeUndefined()
 })
 
-test('the lease of an earlier process with the same id may end first', () => {
+test('a candidate may wait out the lease of an earlier process with the same id', () => {
   const liveness = new Liveness(options)
   expect(liveness.problem(named)).toBeUndefined()
   expect(liveness.problem({ ...named, nowMs: 35_000 })).toBeUndefined()

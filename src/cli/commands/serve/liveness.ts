@@ -1,30 +1,30 @@
 /**
- * Whether this process should be started again, by the rule of client-go's HealthzAdaptor: only if the backend names this
- * candidate as the leader, and the candidate has not renewed or given up long after the end of its lease. A waiting candidate
- * is healthy, and so is every candidate while the backend fails, because a restart would not help. A candidate that tries to
- * renew gets a failure at least once a lease, so one that gets none does not try.
+ * Decides whether this process should be restarted, by the rule of client-go's HealthzAdaptor: only if the backend
+ * names this candidate as the leader, although its lease expired long ago and it has neither renewed nor released. A
+ * waiting candidate is healthy, and so is every candidate while the backend is failing, because a restart would not
+ * help. A candidate that tries to renew sees a failure at least once per lease, so one that sees none is stuck.
  */
 
 export interface LivenessFacts {
-  /** Monotonic. */
+  /** A reading of the monotonic clock. */
   readonly nowMs: number
   readonly leads: boolean
   /** Whether the backend names this candidate as the leader. */
   readonly isNamed: boolean
-  /** When the backend reported its latest failure; -Infinity if there was none. */
+  /** When the backend last reported a failure, or -Infinity if it never has. */
   readonly failedAtMs: number
 }
 
 export interface LivenessOptions {
   readonly leaseMs: number
-  /** How long a lease may be over before this process is unhealthy. */
+  /** How long a lease may have been expired before this process counts as unhealthy. */
   readonly toleranceMs: number
 }
 
 export class Liveness {
   readonly #options: LivenessOptions
   #led = false
-  /** While the backend names this candidate, which does not lead: when its lease ends. */
+  /** When the lease ends. Only set while the backend names this candidate although it does not lead. */
   #leaseEndMs: number | undefined
 
   constructor(options: LivenessOptions) {
@@ -34,12 +34,13 @@ export class Liveness {
   /** Called after each change of the facts. */
   update({ nowMs, leads, isNamed }: LivenessFacts): void {
     if (leads || !isNamed) this.#leaseEndMs = undefined
-    // If it did not lead, an earlier process of the same id did, whose lease has not ended yet.
+    // If this process was not leading, the record belongs to an earlier process with its id, whose lease is still
+    // running.
     else this.#leaseEndMs ??= this.#led ? nowMs : nowMs + this.#options.leaseMs
     this.#led = leads
   }
 
-  /** Why this process should be started again. */
+  /** Returns the reason why this process should be restarted, if there is one. */
   problem(facts: LivenessFacts): string | undefined {
     this.update(facts)
     const { leaseMs, toleranceMs } = this.#options

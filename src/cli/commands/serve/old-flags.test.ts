@@ -33,7 +33,7 @@ describe('the old command line', () => {
     expect(translateOldFlags(given, { compat, id: 'web-1' }).flags).not.toHaveProperty('id')
   })
 
-  it('has the defaults of that sidecar, and gives way to what is said in our words', () => {
+  it("uses the old sidecar's defaults, unless Mandate's own settings override them", () => {
     const flags = { compat: 'leader-elector', election: 'example' }
     expect(translateOldFlags(context({ flags })).flags).toMatchObject({
       backend: 'k8s://default',
@@ -67,7 +67,7 @@ describe('the old command line', () => {
   })
 })
 
-describe('where it listens', () => {
+describe('the listen address', () => {
   it.each([
     ['127.0.0.1:4040', true],
     ['localhost:0', true],
@@ -75,7 +75,7 @@ describe('where it listens', () => {
     ['127.0.0.1.example.org:80', false],
     ['0.0.0.0:4040', false],
     [':4040', false],
-  ])('%s, reached by this machine alone: %s', (text, local) => {
+  ])('%s is reachable only from this machine: %s', (text, local) => {
     const parsed = parseListenAddress(text)
     if (!parsed.ok) throw new Error(parsed.problem)
     expect(isLocal(parsed.value)).toBe(local)
@@ -83,7 +83,7 @@ describe('where it listens', () => {
   })
 
   it.each(['4040', 'localhost', 'a:b', 'a:65536', '::1:4040', 'http://a:1', ''])(
-    '%s is no address',
+    '%s is not an address',
     (text) => {
       expect(parseListenAddress(text)).toMatchObject({
         ok: false,

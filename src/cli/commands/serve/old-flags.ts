@@ -38,7 +38,7 @@ export const oldFlags = {
   },
 } satisfies SettingTable
 
-/** Translates them into flags of `serve`. @throws UsageError */
+/** Translates the old sidecar's flags into those of `serve`. @throws UsageError */
 export function translateOldFlags(
   context: CommandContext,
   inFile: ConfigFile['values'] = {},
@@ -68,7 +68,7 @@ export function translateOldFlags(
       ...flags,
       compat: 'leader-elector',
       ...(!hasBackend && { backend: `k8s://${encodeURIComponent(electionNamespace ?? 'default')}` }),
-      // Programs compare the answered name with the name of their own host.
+      // Programs compare the leader's name in the response with their own host name.
       ...(!isSet(settings.id) && inFile.id === undefined && { id: hostname() }),
       ...((ttl !== undefined || !(hasBackend || isSet(settings.lease))) && { lease }),
     },
@@ -82,7 +82,7 @@ function withElection(context: CommandContext): CommandContext {
   )
 }
 
-/** In ms, of a duration as Go writes it: `10s`, `1m30s`, `1.5s`. @throws UsageError */
+/** Parses a duration in Go's syntax, such as `10s`, `1m30s` or `1.5s`, into ms. @throws UsageError */
 function goDuration(text: string): number {
   const value = durationMs(text) ?? 0
   if (value > 0) return Math.round(value)

@@ -1,4 +1,4 @@
-/** The answers, over real connections: what is asked and what comes back. */
+/** Tests requests and responses over real connections. */
 import { request as httpRequest } from 'node:http'
 import type { IncomingHttpHeaders } from 'node:http'
 import { connect } from 'node:net'
@@ -22,7 +22,7 @@ afterEach(async () => {
   for (const end of ends.splice(0).toReversed()) await end()
 })
 
-/** A leadership whose deadline is the test's. */
+/** Returns a leadership whose deadline the test controls. */
 function held(remainingMs: () => number): Leadership {
   const lost = new Promise<never>(() => undefined)
   const leadership = { token: 7n, tokenScope: 's', isValid: () => remainingMs() > 0, remainingMs, lost }
@@ -100,7 +100,7 @@ function ask(url: string, path: string, { method = 'GET', headers = {} }: Ask): 
   })
 }
 
-/** What comes over a bare connection. */
+/** Opens a raw TCP connection and collects what it receives. */
 function raw(port: number): { readonly socket: Socket; text(): string; readonly closed: Promise<void> } {
   const socket = connect(port, '127.0.0.1')
   let text = ''
@@ -118,7 +118,7 @@ async function until(condition: () => boolean, what: string): Promise<void> {
   throw new Error(`waited in vain for ${what}`)
 }
 
-it('gives a terminal no command that another candidate wrote', async () => {
+it("escapes terminal control codes in another candidate's metadata", async () => {
   const { view, ask: get } = await serving()
   const leader = {
     id: 'b',
@@ -164,7 +164,7 @@ describe('GET /leader', () => {
     })
   })
 
-  it('never answers ahead: a request sent before the answer to another costs its connection', async () => {
+  it('closes a connection that pipelines a second request, rather than queue a stale response', async () => {
     const { server, candidate } = await serving()
     void candidate.work(held(() => 1000))
     const pipelined = raw(server.address.port)
@@ -176,7 +176,7 @@ describe('GET /leader', () => {
 })
 
 describe('the election', () => {
-  it('is shown by its name, however that is encoded, and no other is', async () => {
+  it('is served under its name in any encoding, and no other election is', async () => {
     const { view, ask: get } = await serving()
     view.observe({ type: 'unknown', since: 0, cause: new Error('no route to the arbiter') })
     for (const name of ['nightly%20report', 'nightly%20%72eport']) {
@@ -189,7 +189,7 @@ describe('the election', () => {
     expect(other.json['error']).toContain('/v1/elections/nightly%20report')
   })
 
-  it('does not call this candidate the leader because the arbiter still does', async () => {
+  it('does not report this candidate as the leader just because the arbiter still does', async () => {
     const { view, ask: get } = await serving({ compat: 'leader-elector' })
     const leader = { id: 'a', token: 3n, tokenScope: 's', metadata: {}, toJSON: () => ({}) as never }
     view.observe({ type: 'led', leader })
@@ -203,7 +203,7 @@ describe('the election', () => {
     expect((await get('/isLeader')).text).toBe('{"isLeader": false}')
   })
 
-  it('counts each answer that allows a program to act as a permit, and no other', async () => {
+  it('issues a permit for exactly those responses on which a program may act', async () => {
     const { candidate, ask: get } = await serving({ compat: 'leader-elector' })
     void candidate.work(held(() => 1000))
     const permit = vi.spyOn(candidate, 'permit')
@@ -213,7 +213,7 @@ describe('the election', () => {
     expect(permit).toHaveBeenCalledTimes(4)
   })
 
-  it('is streamed: the present state, then changes, none of which is a permit', async () => {
+  it('is streamed as the current state and then changes, none of which is a permit', async () => {
     const { server, view, streams, candidate } = await serving()
     void candidate.work(held(() => 1000))
     const { socket, text } = raw(server.address.port)
@@ -228,7 +228,7 @@ describe('the election', () => {
     expect(text()).toMatch(/event: state\nid: 2\ndata: \{"schemaVersion":1/)
   })
 
-  it('has only so many streams, and one that nobody reads is let go', async () => {
+  it('limits the number of streams, and closes one that nobody reads', async () => {
     const { server, streams, view, ask: get } = await serving({ streams: 1, keepAliveMs: 50 })
     const slow = raw(server.address.port)
     slow.socket.pause()
@@ -253,7 +253,7 @@ describe('access', () => {
     warn: () => undefined,
   })
 
-  it('needs the token, except for the probes, which then answer one word', async () => {
+  it('needs the token, except for the probes, which then give no details', async () => {
     const live = (): string => 'the secret reason'
     const { ask: get } = await serving({ bearer, isLocal: false, live })
     const refused = await get('/leader')
@@ -266,14 +266,14 @@ describe('access', () => {
     expect((await get('/livez', { headers: { authorization } })).text).toContain('the secret reason')
   })
 
-  it('is refused if a token is part of an address', async () => {
+  it('is refused if a token is part of the URL', async () => {
     const { ask: get } = await serving({ bearer, isLocal: false })
     const refused = await get(`/leader?access_token=${token}`)
     expect(refused.status).toBe(400)
     expect(refused.text).not.toContain(token)
   })
 
-  it('is refused to a page of another origin whose name points here', async () => {
+  it('is refused for a foreign host name that resolves to this machine', async () => {
     const { ask: get } = await serving()
     expect((await get('/leader', { headers: { host: 'evil.example:4040' } })).status).toBe(403)
     expect((await get('/leader', { headers: { host: '127.0.0.1.evil.example' } })).status).toBe(403)
@@ -287,7 +287,7 @@ describe('access', () => {
   })
 })
 
-it('reports and answers a defect, and continues', async () => {
+it('reports a bug, answers with an error, and keeps serving', async () => {
   const told: unknown[] = []
   const metrics = (): string => {
     throw new Error('no page')
@@ -299,7 +299,7 @@ it('reports and answers a defect, and continues', async () => {
 })
 
 describe('limits', () => {
-  it('a head that is too large is refused, and one that never ends is cut off', async () => {
+  it('oversized headers are refused, and headers that never end are cut off', async () => {
     const { server } = await serving({ limits: { headerBytes: 2048, requestMs: 100 } })
     const large = raw(server.address.port)
     large.socket.write(`GET /leader HTTP/1.1\r\nHost: localhost\r\nX: ${'x'.repeat(4000)}\r\n\r\n`)
@@ -311,7 +311,7 @@ describe('limits', () => {
     expect(slow.text()).not.toContain('200')
   })
 
-  it('a crowd of idle connections keeps nobody out', async () => {
+  it('many idle connections do not lock out a new client', async () => {
     const { server, ask: get } = await serving({ limits: { connections: 8 } })
     const crowd = Array.from({ length: 30 }, () => raw(server.address.port))
     await until(() => server.connections === 8, 'the crowd')
@@ -320,7 +320,7 @@ describe('limits', () => {
     await crowd[0]?.closed
   })
 
-  it('a body that nobody wants ends the connection', async () => {
+  it('an unexpected request body closes the connection', async () => {
     const { server } = await serving()
     const sender = raw(server.address.port)
     sender.socket.write('GET /readyz HTTP/1.1\r\nHost: localhost\r\nContent-Length: 100000000\r\n\r\nxxxx')

@@ -1,4 +1,4 @@
-/** Who leads, over HTTP. */
+/** The HTTP routes that report who leads. */
 import { printableJson } from '../../../input/control-characters.ts'
 import type { EventStreams } from '../../http/event-streams.ts'
 import type { Answer } from '../../http/http-server.ts'
@@ -11,7 +11,7 @@ export interface ElectionRoutesOptions {
   readonly view: ElectionView
   readonly streams: EventStreams
   readonly compat?: Compat | undefined
-  /** The name of the command, for its answers. */
+  /** The command's name, which is included in its responses. */
   readonly command: string
 }
 
@@ -24,7 +24,7 @@ export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<stri
     [`${path}/events`, (request) => streams.answer(request, command, () => newsOf(command, view))],
   ])
   if (compat !== undefined) {
-    // As the old sidecar answered, and programs expect: always 200, and '' if no leader is known.
+    // Programs expect what the old sidecar returned: always status 200, and '' if no leader is known.
     routes.set('/', () => ({ status: 200, body: printableJson({ name: view.answer().leader?.id ?? '' }) }))
     routes.set('/isLeader', () => ({
       status: 200,
@@ -34,13 +34,13 @@ export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<stri
   return routes
 }
 
-/** The status says it as well, for load balancers, probes and `curl -f`. */
+/** The status code also says whether this candidate leads, for load balancers, probes and `curl -f`. */
 function leader({ command, view }: ElectionRoutesOptions): Answer {
   const answer = view.answer()
   return json(command, answer.candidate?.leads === true ? 200 : 503, answer)
 }
 
-/** An event of the stream. */
+/** Returns an event for the stream. */
 export function newsOf(command: string, view: ElectionView): object {
   return envelope(command, view.news())
 }

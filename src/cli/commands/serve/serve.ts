@@ -22,7 +22,7 @@ import { backendFrom } from '../../../url/backend-from.ts'
 export async function serve(given: CommandContext): Promise<number> {
   const stopped = untilStopped()
   const read = await fileOf(given)
-  // A faulty file may be the one that allows the old flags.
+  // Report a faulty file first, because it may be the one that enables the old flags.
   if (read.problems.length > 0) await resolveConfig(given, read)
   const context = translateOldFlags(given, read.file?.values)
   const [election = ''] = context.operands
@@ -35,7 +35,7 @@ export async function serve(given: CommandContext): Promise<number> {
     const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
     for (const text of context.warnings ?? []) log.warn('settings', text)
     const starting = startService(context, resolved, access, log)
-    // The `createBackend` of a module may wait for its server forever.
+    // A module's `createBackend` may wait for its server forever, so a signal must be able to interrupt it.
     const isModule = resolved.backend.value?.type === 'module'
     const service = await (isModule ? Promise.race([starting, stopped]) : starting)
     const signal = service instanceof Service ? await service.run(stopped) : service
@@ -62,7 +62,7 @@ async function startService(
   }
   const description = requireBackend(resolved)
   const [election = ''] = context.operands
-  // The quorum watch does it for embedded clusters.
+  // For embedded clusters, the quorum watch reports the recovery instead.
   const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, election)
   const report = reportSparingly((text) => log.warn('background', text), isBack)
   let service: Service | undefined

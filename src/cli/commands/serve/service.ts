@@ -1,4 +1,4 @@
-/** One `serve`: its candidate, its answers, and the order in which they begin and end. */
+/** One running `serve`. It starts and stops the candidate and the HTTP server in the right order. */
 import type { Backend, BackgroundFailure } from '../../../contract/backend.ts'
 import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
@@ -29,7 +29,7 @@ export interface ServePlan extends SettingValues {
   /** The time limit for closing the backend. */
   readonly closingMs: number
   readonly access: HttpAccess
-  /** Print on stdout, as JSON, where it answers. */
+  /** Whether to print the server's address on stdout as JSON. */
   readonly json: boolean
   /** Added to a warning about a missing quorum. */
   readonly hint: string | undefined
@@ -38,9 +38,9 @@ export interface ServePlan extends SettingValues {
 }
 
 const command = 'serve'
-/** A resignation may take this much longer than the last permit. */
+/** A resignation may take this much longer than the last permit is valid. */
 const DRAIN_SLACK_MS = 1000
-/** For releasing: without it, the successor waits for the lease. */
+/** The time limit for a release. If the release does not finish, the successor waits for the lease. */
 const RELEASE_MAX_MS = 5000
 const CLOSE_MAX_MS = 2000
 
@@ -51,12 +51,12 @@ export class Service {
   readonly #candidate: ServedCandidate
   readonly #answers: ElectionAnswers
   readonly #stop = new AbortController()
-  /** Says why the leader is unknown. It asks every peer, so it runs only then. */
+  /** Explains why the leader is unknown. It polls every peer, so it runs only while that is the case. */
   readonly #quorum: QuorumWatch
   readonly #peers: PeerWatch
-  /** Asks the peers each second, for the readiness and the metrics of the own peer. */
+  /** Polls the peers every second, for the readiness and the metrics of this process's own peer. */
   readonly #ownPeer: QuorumWatch
-  /** Without its peer this process has no vote, so it ends, and its supervisor can start it again. */
+  /** Resolves if the embedded peer stops. The process then exits, so that its supervisor can restart it. */
   readonly #peerFailure = deferred<BackgroundFailure>()
   #isLeaderUnknown = false
 
@@ -101,12 +101,12 @@ export class Service {
   }
 
   /**
-   * Resolves with the signal that stopped it, after everything was released.
-   * @throws ADDRESS_IN_USE, INVALID_OPTIONS, what refuses the candidate, and what stops the peer
+   * Resolves with the signal that stopped the service, once everything has been released.
+   * @throws ADDRESS_IN_USE, INVALID_OPTIONS, the store's refusal of the candidate, and the error that stopped the peer
    */
   async run(stopped: Promise<NodeJS.Signals>): Promise<NodeJS.Signals> {
     const { election: name, id, priority, metadata, exclusivity, leaseMs, validFor, observe } = this.#plan
-    // It checks the name and the options before anything is opened.
+    // Creating the election validates the name and the options before anything is opened.
     const election = createElection({
       name,
       backend: this.#backend,
@@ -142,7 +142,10 @@ export class Service {
     }
   }
 
-  /** An observer would try a taken folder or port forever, and take it from its owner at the next restart. */
+  /**
+   * Fails on a directory or port that is in use. An observer would otherwise retry forever, and take it from its owner
+   * at the owner's next restart.
+   */
   async #startPeer(): Promise<void> {
     if (!hasStatus(this.#backend)) return
     await this.#backend.start().catch((error: unknown) => {
@@ -150,7 +153,10 @@ export class Service {
     })
   }
 
-  /** Where the death of a process frees its elections, a ticket makes the successor wait. Permits outlive this process. */
+  /**
+   * Permits outlive this process. On a backend that frees elections as soon as their process dies, taking a ticket
+   * makes the successor wait for the lease instead.
+   */
   readonly #work = async (leadership: Leadership): Promise<never> => {
     if (this.#backend.capabilities.heldBy === 'process') {
       const share = await this.#backend.share({ candidateId: this.#plan.id, leaseMs: this.#plan.leaseMs }, {})
@@ -193,7 +199,7 @@ export class Service {
     else this.#quorum.stop()
   }
 
-  /** From here on it answers that it does not lead. The leadership ends when the last permit has expired. */
+  /** From now on the candidate reports that it does not lead. The leadership ends when the last permit has expired. */
   #stopAnswering(): void {
     this.#candidate.stopAnswering()
     this.#stop.abort()
@@ -207,7 +213,7 @@ export class Service {
     await this.#within(CLOSE_MAX_MS, election.close())
     await this.#within(this.#plan.closingMs, this.#backend.close())
     await this.#answers.close()
-    // After the last request, which would start it again.
+    // This comes after the server has closed, because another request would restart the watch.
     this.#peers.stop()
   }
 

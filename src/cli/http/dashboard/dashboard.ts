@@ -6,14 +6,14 @@ import { assetRoutes } from './assets.ts'
 import { signInPage } from './page.ts'
 
 const STREAMS = { max: 32, keepAliveMs: 15_000 }
-/** The page shows for how long something has lasted. */
+/** The page is refreshed every second, because it shows running durations. */
 const REFRESH_MS = 1000
 
 export interface DashboardOptions {
-  /** The name of the command, for its answers. */
+  /** The command's name, which is included in its responses. */
   readonly command: string
   page(): Answer
-  /** Called for a defect. */
+  /** Called for a bug. */
   failed(error: unknown): void
 }
 
@@ -34,13 +34,13 @@ export class Dashboard {
     ])
   }
 
-  /** Sends the page to everybody who looks at it. */
+  /** Sends the current page to every open dashboard. */
   refresh(): void {
     if (this.#streams.count === 0) return
     try {
       this.#streams.send(this.#state())
     } catch (error) {
-      // It must not end a leadership.
+      // A bug in the dashboard must not end a leadership.
       this.#options.failed(error)
     }
   }

@@ -9,11 +9,11 @@ export interface ObservedLeadership {
   readonly election: string
   readonly leader: string
   readonly token: string
-  /** In ms since 1970, as `toMs`. */
+  /** In ms since 1970, like `toMs`. */
   readonly fromMs: number
-  /** False: it began before `fromMs`, when this process did not observe the election yet. */
+  /** False if the leadership began before `fromMs`, when this process was not observing the election yet. */
   readonly isStartKnown: boolean
-  /** When it ended, or its leader became unknown. Null: it goes on. */
+  /** When the leadership ended or its leader became unknown. Null if it is still going. */
   readonly toMs: number | null
 }
 
@@ -21,23 +21,26 @@ export interface ObservedElection {
   readonly name: string
   readonly state: 'led' | 'vacant' | 'unknown'
   readonly leader: { readonly id: string; readonly token: string } | null
-  /** For how long the leader has led; null: the backend does not say. */
+  /** How long the leader has led, or null if the backend does not say. */
   readonly heldMs: number | null
 }
 
 type EndedLeadership = ObservedLeadership & { readonly toMs: number }
 
 export class LeaderHistory {
-  /** By election. Null: it was vacant. */
+  /** Keyed by election. Null means that it was vacant. */
   #current = new Map<string, ObservedLeadership | null>()
   #ended: readonly EndedLeadership[] = []
 
-  /** Call it with all elections after each change. The leadership of one that is missing, or unknown, ends. */
+  /**
+   * Call this with all elections after each change. If an election is missing or unknown, its leadership counts as
+   * ended.
+   */
   update(elections: readonly ObservedElection[], nowMs: number): void {
     const before = this.#current
     this.#current = new Map(
       elections
-        // One deploy of a spread would push all other leaderships out of the history.
+        // Spreads are left out, because a single deploy would push all other leaderships out of the history.
         .filter(({ name, state }) => state !== 'unknown' && spreadOfElection(name) === undefined)
         .map((each) => [each.name, currentOf(each, before.get(each.name), this.#ended, nowMs)]),
     )
@@ -58,7 +61,7 @@ export class LeaderHistory {
   }
 }
 
-/** `known`: undefined if the election was not observed, or unknown. */
+/** `known` is undefined if the election was not observed before, or its state was unknown. */
 function currentOf(
   { name, leader, heldMs }: ObservedElection,
   known: ObservedLeadership | null | undefined,
@@ -67,7 +70,7 @@ function currentOf(
 ): ObservedLeadership | null {
   if (leader === null) return null
   if (known?.token === leader.token) return known
-  // The leader may have gone on while it was unknown.
+  // The same leadership may have continued while the state was unknown.
   const earlier = ended.find(({ election, token }) => election === name && token === leader.token)
   if (earlier !== undefined) return { ...earlier, toMs: null }
   return {

@@ -19,7 +19,7 @@ function setUp() {
   return { view, status, answered, watch: new PeerWatch(backend as unknown as Backend, answered) }
 }
 
-test('peers are asked only while somebody looks', async () => {
+test('peers are polled only while somebody has the dashboard open', async () => {
   const { status, answered, watch } = setUp()
   await vi.advanceTimersByTimeAsync(10_000)
   expect(status).not.toHaveBeenCalled()
@@ -34,7 +34,7 @@ test('peers are asked only while somebody looks', async () => {
   expect(status).toHaveBeenCalledTimes(length)
 })
 
-test('the first look shows what the peers have just answered to another question', async () => {
+test('the first view shows a status that has just been fetched elsewhere', async () => {
   const { view, watch } = setUp()
   watch.update(view)
   await vi.advanceTimersByTimeAsync(1000)

@@ -1,4 +1,4 @@
-/** The peers of an embedded cluster. They are asked only while somebody looks at the dashboard. */
+/** Polls the peers of an embedded cluster, but only while somebody has the dashboard open. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import type { ClusterView } from '../../../backends/embedded/cluster-view.ts'
 import { reportOf } from '../../diagnosis/cluster-report.ts'
@@ -6,7 +6,7 @@ import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import { hasStatus, watchQuorum } from '../../diagnosis/quorum-watch.ts'
 import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
 
-/** The page without JavaScript asks every 5 s. */
+/** This allows for the page without JavaScript, which reloads every 5 s. */
 const UNWATCHED_AFTER_MS = 15_000
 /** An older answer is not shown. */
 const ANSWER_KEPT_MS = 10_000
@@ -18,7 +18,7 @@ export class PeerWatch {
   #answeredAtMs = 0
   #end: NodeJS.Timeout | undefined
 
-  /** `answered` is called when the peers have answered a question of this watch. */
+  /** `answered` is called after each of this watch's own polls. */
   constructor(backend: Backend<Guarantee>, answered: () => void) {
     const silently = (): void => undefined
     this.#backend = backend
@@ -28,7 +28,7 @@ export class PeerWatch {
     })
   }
 
-  /** Call it if the peers have answered another question. */
+  /** Call this with a status that was fetched elsewhere. */
   update(view: ClusterView): void {
     if (!hasStatus(this.#backend)) return
     this.#report = reportOf(this.#backend, view, undefined, Date.now())

@@ -8,15 +8,15 @@ export interface Picture {
   readonly peers: readonly PicturedPeer[]
   /** The latest first. */
   readonly leaderships: readonly ObservedLeadership[]
-  /** Null: nothing can be changed here. */
+  /** Null if the page is read-only. */
   readonly operations: Operations | null
-  /** Whom the operator can ask to resign. */
+  /** The leaders that the operator can ask to resign. */
   readonly leaders: readonly PicturedLeader[]
 }
 
-/** What an operator can ask of a leader, beside to resign. */
+/** What an operator can ask of a leader besides resigning. */
 export interface Operations {
-  /** To name the next leader. */
+  /** Whether the operator can choose the next leader. */
   readonly transfer: boolean
 }
 
@@ -30,7 +30,7 @@ export interface PicturedLeader {
 
 export interface PicturedPeer {
   readonly id: string
-  /** As people read it, such as `keeps the log`. */
+  /** The role as displayed, such as `keeps the log`. */
   readonly role: string
   readonly reachable: boolean
   readonly term: string | null
