@@ -42,7 +42,10 @@ const [isClient, EXPECTED] = databaseRule(
   'a mysql:// URL or a function that returns one, or a mysql2 pool or connection',
 )
 
-/** The clients of `mariadb` and `mysql` look alike, and answer in another form. So does a pool cluster with callbacks. */
+/**
+ * Detects the clients of `mariadb` and `mysql`, and callback pool clusters. They look like `mysql2` but return other
+ * results.
+ */
 const isOtherClient = (client: object): boolean =>
   !('promise' in client) &&
   ['importFile', '_allConnections', '_protocol', '_cluster', '_nodes'].some((member) => member in client)

@@ -9,8 +9,8 @@ interface Entry<Item, Answer> extends Deferred<Answer> {
 }
 
 /**
- * Collects the items that wait for the connection, and sends them as one request when its turn comes. An item never
- * waits for company, so batching adds no latency.
+ * Collects the items that are waiting for the connection, and sends them as one request when its turn comes. An item is
+ * never held back to fill a batch, so batching adds no latency.
  */
 export class Batch<Item extends { readonly name: string }, Answer> {
   readonly #queue: RequestQueue
@@ -57,7 +57,7 @@ export class Batch<Item extends { readonly name: string }, Answer> {
         for (const entry of sent) entry.resolve(answer)
       })
     } catch (error) {
-      // The queue rejects a request without sending it if the database is silent or the backend closed.
+      // The queue rejects a request without sending it if the database is unresponsive or the backend has closed.
       for (const entry of sent ?? this.#waiting) entry.reject(error)
       if (sent === undefined) this.#waiting.clear()
     }

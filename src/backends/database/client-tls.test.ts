@@ -44,7 +44,7 @@ it.each([
   'ssl=no-verify',
   'ssl=no-verify&sslrootcert=FILE',
 ])('checks as much as pg itself does for %s', (query) => {
-  // Nothing connects, so any text will do as the authority.
+  // Nothing connects, so any file will do as the CA.
   const keys = query.replace('FILE', encodeURIComponent(import.meta.filename))
   for (const more of ['', '&uselibpqcompat=true', '&sslaccept=accept_invalid_certs']) {
     const connectionString = `postgres://h/db?${keys}${more}`
@@ -52,7 +52,7 @@ it.each([
   }
 })
 
-it('checks the host name if the file of the authority is empty', () => {
+it('checks the host name if the CA file is empty', () => {
   const keys = `sslmode=verify-ca&uselibpqcompat=true&sslrootcert=${devNull}`
   expect(checksOf(pgOptions(`postgres://h/db?${keys}`))).toBe('name')
   expect(mysqlOptions(`mysql://h/db?${keys}`).ssl?.verifyIdentity).toBe(true)

@@ -41,7 +41,10 @@ const RULES: OptionRules<DatabaseOptions> = {
   leaseMs: [(value: unknown) => isWithin(value, LEASE_MIN_MS, LEASE_MAX_MS), '500 to 3600000 ms'],
 }
 
-/** For a URL with a scheme, a function, or a client that has one of these members, or all members of one list. */
+/**
+ * The rule for the `database` option. It accepts a URL with this scheme, a function, or a client that has one of
+ * `members`. An entry that is a list requires all of its members.
+ */
 export const databaseRule = (
   scheme: RegExp,
   members: readonly (string | readonly string[])[],
@@ -85,7 +88,9 @@ export interface TableEnv {
   readonly leaseMs: number
   /** How long opening a connection may take. */
   readonly connectMs: number
-  /** Call it when the server refuses a write as a replica does, because another server may be granting leases. */
+  /**
+   * Call this when the server refuses a write as a replica would, because another server may then be granting leases.
+   */
   readonly suspect: () => void
 }
 
@@ -113,7 +118,7 @@ export function defineDatabase(
   )
 }
 
-/** Accepts any text, because a migration tool may replace a placeholder in it. @throws INVALID_OPTIONS */
+/** Accepts any string, because it may contain a placeholder for a migration tool. @throws INVALID_OPTIONS */
 export function checkSchemaPrefix(prefix: string): void {
   checkOptions(
     { prefix },

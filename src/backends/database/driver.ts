@@ -24,15 +24,16 @@ import { HISTORY_NOTE, memoName } from './row-names.ts'
 import { DatabaseSession } from './session.ts'
 import type { Sweeper } from './sweeper.ts'
 
-/** A start has many round trips. It may take half of the lease, within these bounds. */
+/** Startup needs many round trips, so it may take half of the lease, within these bounds. */
 const START_MS = [5000, 30_000] as const
 
 export interface DatabaseDriverOptions extends Database {
   readonly capabilities: BackendCapabilities
   readonly sweeper: Sweeper
   /**
-   * By lease and candidate id, the sessions that may exist although their answer was lost. The next attempt takes the
-   * same id, or it would have to wait for the first one to expire. All drivers of a backend share one map.
+   * The ids of sessions that may exist although the reply to their creation was lost, by lease and candidate id. The
+   * next attempt reuses the id, or it would have to wait for that session to expire. All drivers of a backend share one
+   * map.
    */
   readonly unanswered: Map<string, string>
 }
@@ -54,7 +55,7 @@ export class DatabaseDriver implements StoreDriver {
   readonly #host: DatabaseHost
   readonly #sweeper: Sweeper
   readonly #unanswered: Map<string, string>
-  /** By candidate id, the lease of its session in this process. */
+  /** The lease of each candidate id's session in this process. */
   readonly #ownLeases = new Map<string, number>()
   #preparing: Promise<boolean> | undefined
   #creating: Promise<void> | undefined

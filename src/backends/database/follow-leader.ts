@@ -4,9 +4,12 @@ import type { Notices } from './notices.ts'
 
 export interface Readings {
   readonly notices: Notices
-  /** Resolves with undefined if the answer is older than an earlier one. `isNoticed`: there may be a new leader. */
+  /**
+   * Resolves with undefined if the result is older than an earlier one. `isNoticed` is true if there may be a new
+   * leader.
+   */
   read(o: Cancellable, isNoticed: boolean): Promise<LeaderRecord | null | undefined>
-  /** The time until the next read without a notice. */
+  /** The time until the next read if no notice arrives. */
   againInMs(): number
 }
 

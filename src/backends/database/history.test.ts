@@ -1,4 +1,4 @@
-/** One story for each rule that keeps a store with lost data from making two leaders. */
+/** One scenario for each rule that prevents two leaders after the store has lost data. */
 import { describe, expect, it } from 'vitest'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 import { simulate } from '../../../test/support/database/simulation.ts'
@@ -40,13 +40,13 @@ describe('a new process', () => {
     },
   )
 
-  it('does not wait for an unrelated long lease only because the server has no identity', async () => {
+  it('does not wait for an unrelated long lease just because the server has no identity', async () => {
     const { start, within, lead } = scene({ hasIdentity: false })
     await lead(start('a', 600_000), 'other')
     expect((await within(1.1 * LEASE_MS, start('b').election('job').campaign())).isValid()).toBe(true)
   })
 
-  it('waits for the longest lease that the store knows, and a later one says whose it is', async () => {
+  it('waits for the longest lease that the store knows, and a later process logs whose lease it is', async () => {
     const { clock, server, start, within, lead } = scene()
     const a = start('a', 5000)
     await lead(a, 'other')
@@ -63,7 +63,7 @@ describe('a new process', () => {
 })
 
 describe('a running process', () => {
-  /** Both have a session, and have had no doubt for some leases. */
+  /** Starts two processes that each have a session and have had no doubt for several leases. */
   async function twoProcesses(hasIdentity: boolean) {
     const stage = scene({ hasIdentity })
     const [a, b] = [stage.start('a'), stage.start('b')]
@@ -141,7 +141,7 @@ describe('a running process', () => {
     expect(first.isValid()).toBe(false)
   })
 
-  it('comes to lead although it has constant doubts', async () => {
+  it('eventually leads even though it has constant doubts', async () => {
     const { lead, b } = await twoProcesses(false)
     b.fate = () => ({ replyMs: 110 })
     expect((await lead(b)).isValid()).toBe(true)
@@ -149,7 +149,7 @@ describe('a running process', () => {
 })
 
 describe('a process that has lost its session', () => {
-  /** `a` is back after a cut, during which `b` has evicted it and led. A third process has a lease of ten minutes. */
+  /** `a` returns from a partition, during which `b` has evicted it and led. A third process has a ten-minute lease. */
   async function afterCut() {
     const stage = scene()
     const { clock, start, within, lead } = stage

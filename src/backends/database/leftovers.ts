@@ -4,8 +4,8 @@ import { isElection, isStandby } from './row-names.ts'
 import { KEPT_LEASES } from './sweeper.ts'
 
 /**
- * Frees rows that name a session although it does not want them, because the store lost a release or a cancelled bid
- * arrived late. The session would otherwise keep such an election alive without leading it.
+ * Frees rows that point to a session although it does not want them, because the store lost a release or a cancelled
+ * bid arrived late. The session would otherwise keep such an election occupied without leading it.
  */
 export class Leftovers {
   readonly #host: DatabaseHost
@@ -34,7 +34,10 @@ export class Leftovers {
     this.#releasedAtMs = this.#host.env.clock.monotonicMs()
   }
 
-  /** A check is due after a doubt. A loss can also go unnoticed, so another one follows some leases after a release. */
+  /**
+   * A check is due after every doubt. A loss can also go unnoticed, so another one follows a few leases after a
+   * release.
+   */
   async freeIfDue(): Promise<void> {
     const { env, history } = this.#host
     if (this.#isChecking || this.#releasedAtMs === -Infinity) return

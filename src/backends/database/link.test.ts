@@ -5,7 +5,7 @@ import { Link, POOL_HINT } from './link.ts'
 import { Notices } from './notices.ts'
 import { askWithin } from './request-queue.ts'
 
-it('says that no connection came, not that the caller gave up, which would end lead()', async () => {
+it('reports a connection timeout as such, and not as a cancellation by the caller', async () => {
   const clock = manualClock()
   const silent = new Link({ clock, connectMs: 2000, open: () => new Promise<never>(() => undefined) })
   const answer = silent.run(new AbortController().signal, () => Promise.resolve())

@@ -9,20 +9,20 @@ export interface LinkOptions<Open> {
   /** The notices that arrive over this connection. */
   readonly notices?: Notices
   readonly connectMs: number
-  /** A likely reason why no connection opens, besides the network. */
+  /** A likely reason, other than the network, why no connection can be opened. */
   readonly hint?: string | undefined
-  /** Settles soon after `signal` aborts, and leaves no socket then. `lost` may be called more than once. */
+  /** Must settle soon after `signal` aborts, without leaving a socket open. `lost` may be called more than once. */
   open(o: { readonly signal: AbortSignal; readonly lost: () => void }): Promise<Open>
 }
 
 export const POOL_HINT = 'perhaps all connections of the pool are in use, or dead after a failover'
 
-/** How long `close` waits for a connection, because a server may be silent, and a pool may never lend one. */
+/** How long `close` waits for a connection, because a server may be unresponsive and a pool may never provide one. */
 const CLOSE_MS = 1000
 
 /**
- * `pg` and `mysql2` wait for the server to close its side, so a silent one would keep this process alive. `client` is a
- * connection of either that has begun to close.
+ * Destroys the socket of a `pg` or `mysql2` connection that has begun to close. Both wait for the server to close its
+ * side, so an unresponsive server would keep this process alive.
  */
 export function destroySoon(client: object): void {
   const { connection } = client as { readonly connection?: { readonly stream?: { destroy?(): void } } }
@@ -51,7 +51,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     signal.throwIfAborted()
     const sentMs = clock.monotonicMs()
     const aborted = (): void => {
-      // If the opening took most of the time, the next connection would time out in the same way.
+      // Keep the connection if opening it took most of the time, because a new one would time out in the same way.
       const wasOpening = signal.reason instanceof NoAnswer && sentMs - askedMs > clock.monotonicMs() - sentMs
       if (!wasOpening) this.#drop(connection)
     }
@@ -87,13 +87,13 @@ export class Link<Open extends { close(): Promise<void> }> {
     const lost = (): void => {
       const wasListening = this.#connection === connecting && notices?.arrive === true
       this.#drop(connecting)
-      // The readers count on notices, and would sleep for a lease. Their next read opens a connection.
+      // Readers that rely on notices would now sleep for a lease, so wake them. Their next read opens a new connection.
       if (wasListening) notices.wake()
     }
     const opening = open({ signal: attempt.signal, lost })
     const connecting = settledOrAborted(opening, attempt.signal)
       .catch((error: unknown) => {
-        // CANCELLED would say that the caller gave up, and end `lead()`.
+        // Throw the abort's reason, because CANCELLED would mean that the caller gave up.
         throw attempt.signal.aborted ? attempt.signal.reason : error
       })
       .finally(() => timer.cancel())
@@ -102,7 +102,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     connecting.then(
       (opened) => {
         if (this.#connection === connecting) this.current = opened
-        // Notices from before this connection were missed.
+        // Any notices that were sent before this connection opened have been missed.
         notices?.received()
       },
       () => this.#drop(connecting),

@@ -13,6 +13,6 @@ it.each([
   })
 })
 
-it('passes on an error of the system, which may pass', () => {
+it('passes on a system error, which may be temporary', () => {
   expect(failing({ code: 'EMFILE', syscall: 'open' })).toMatchObject({ code: 'EMFILE' })
 })

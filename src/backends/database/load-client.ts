@@ -1,12 +1,12 @@
 import { MandateError } from '../../errors.ts'
 
 /**
- * The error for a client of a database that cannot be imported. Users install it themselves, so waiting for the server
- * would not help. Callers import inside a `try`, because only then do bundlers accept a missing package.
+ * The error for a database client that cannot be imported. Users install it themselves, so retrying would not help.
+ * Callers import it inside a `try`, because only then do bundlers accept a missing package.
  */
 export function loadFailure(name: string, cause: unknown): unknown {
   const { code = '', syscall } = cause as NodeJS.ErrnoException
-  // Such as a lack of file descriptors, which may pass.
+  // A system error, such as running out of file descriptors, may be temporary.
   if (syscall !== undefined) return cause
   const message = ['ERR_MODULE_NOT_FOUND', 'MODULE_NOT_FOUND'].includes(code)
     ? `the package '${name}' is not installed: run \`npm install ${name}\` where Mandate is installed, with -g if that is global`

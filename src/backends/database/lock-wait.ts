@@ -1,18 +1,18 @@
 /**
- * Waits for the locks that the processes of leaders hold. When a process gives up its lock, it has released an election
- * or is dead. The readers of its elections are then woken. Each wait needs a connection of its own.
+ * Waits for the locks that leaders' processes hold. A process gives up its lock when it releases an election or dies,
+ * and the readers of its elections are then woken. Each wait needs its own connection.
  */
 import { requestWithin } from '../../waiting/within.ts'
 import type { TableEnv } from './define-database.ts'
 import { Link } from './link.ts'
 import type { LinkOptions } from './link.ts'
 
-/** A statement ends after this time, because the server keeps old versions of all rows while it runs. */
+/** A wait ends after this time, because the server keeps old versions of all rows while a statement is running. */
 export const LOCK_WAIT_S = 30
 const ANSWER_S = 5
-/** A read that is answered so long after the start of a wait was most likely run after that start, too. */
+/** A read that is answered this long after a wait was sent has most likely reached the server after it. */
 const ARRIVAL_MS = 100
-/** The pause after a failure. The server may have no connection left. */
+/** The delay after a failure, which may mean that the server has run out of connections. */
 const AGAIN_MS = 5000
 
 export interface WatchedLeader {
@@ -24,11 +24,11 @@ export interface WatchedLeader {
 export interface LockWaitOptions<Open> extends TableEnv {
   readonly open: LinkOptions<Open>['open']
   /**
-   * Waits for the lock of this leader for LOCK_WAIT_S at most. Opening took `loginMs`. Resolves with the
-   * notices of the elections that it has freed. Without any, they are read again.
+   * Waits at most LOCK_WAIT_S for this leader's lock, on a connection that took `loginMs` to open. Resolves with the
+   * notices of the elections that it has freed. If there are none, the elections are read again.
    */
   wait(open: Open, leader: WatchedLeader, loginMs: number): Promise<readonly string[]>
-  /** The number of leaders for which it waits at a time. */
+  /** The most leaders to wait for at the same time. */
   readonly leaders: number
 }
 
@@ -46,8 +46,9 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   }
 
   /**
-   * Wakes the readers of this election when its leader gives up the lock. Returns false if there is no wait, or if it
-   * has just begun: the leader may give up the lock between their read and the arrival of the wait.
+   * Arranges for this election's readers to be woken when its leader gives up the lock. Returns false if there is no
+   * wait, or if it has only just begun, because the leader could give up the lock between their read and the wait's
+   * arrival.
    */
   covers(leader: WatchedLeader): boolean {
     const { session, election } = leader

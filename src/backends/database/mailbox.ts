@@ -21,7 +21,7 @@ interface Letter {
 }
 
 const POLL_MS = 100
-/** An operator who still waits writes the request again, so an older one has been given up. */
+/** A waiting operator rewrites its request regularly, so a request older than this has been abandoned. */
 const VALID_MS = 2 * POLL_MAX_MS
 
 /** Repeats the request until the leader answers. @throws CANCELLED, and refusals of the database */
@@ -43,7 +43,8 @@ export async function askLeader(
     }
     const found = letterIn(host, await host.read(name, signal))
     if (found?.id === letter.id) return found.answer
-    // Another operator was first. Once that request is answered, its sender gets one more poll to read the answer.
+    // Another operator's request is in the mailbox. Once it is answered, its sender gets one more poll to read the
+    // answer.
     const isTaken = found !== undefined && found.id !== answeredId
     answeredId = found?.answer === undefined ? undefined : found.id
     if (isTaken) return undefined
@@ -66,7 +67,7 @@ export async function askLeader(
   }
 }
 
-/** The leader's end. */
+/** The leader's side of the mailbox. */
 export class Mailbox {
   readonly name: string
   readonly #host: DatabaseHost

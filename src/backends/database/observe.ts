@@ -19,7 +19,7 @@ export function observe(host: DatabaseHost, name: string, on: ObserveEvents): { 
     const nowMs = host.env.clock.monotonicMs()
     const aliveMs = host.aliveForMs(row)
     behindSinceMs = row.token < newest ? (behindSinceMs ?? nowMs) : undefined
-    // A store that has lost writes shows an older state, while the newest leader may work for another lease.
+    // A store that has lost writes shows an older state, while the newest leader may keep working for another lease.
     const unsureMs = (behindSinceMs ?? -Infinity) + host.timing.leaseMs - nowMs
     if (unsureMs > 0) return unsureMs
     if (aliveMs === 0) {

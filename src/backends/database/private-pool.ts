@@ -1,12 +1,12 @@
 /**
- * A pool of the application only provides settings. Each connection comes from a private copy of it, so it inherits no
- * `search_path` or transaction, takes no place in the pool, and does not keep `pool.end()` waiting.
+ * An application's pool only provides settings. Each connection comes from a private copy of the pool, so it inherits
+ * no `search_path` or transaction, takes up no slot in the pool, and does not block `pool.end()`.
  */
 import type { EventEmitter } from 'node:events'
 
 /**
- * The class that implements a pool, found by one of its internal methods. Undefined for a wrapper or subclass with a
- * `lend` method of its own, which may choose the server or the schema. Such a pool has to be borrowed from.
+ * Finds the class that implements a pool by one of its internal methods. Returns undefined for a wrapper or subclass
+ * that overrides the `lend` method, which may choose the server or the schema. Such a pool has to be borrowed from.
  */
 export function poolClassOf(
   pool: unknown,
@@ -20,7 +20,7 @@ export function poolClassOf(
   return undefined
 }
 
-/** Keeps the prototype, and hidden members such as the password. */
+/** Copies settings, including their prototype and non-enumerable members such as the password. */
 export function copyOf<T extends object>(settings: T, changes: object = {}): T {
   const prototype = Object.getPrototypeOf(settings) as object
   return Object.assign(Object.create(prototype, Object.getOwnPropertyDescriptors(settings)) as T, changes)

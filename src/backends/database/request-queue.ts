@@ -1,7 +1,7 @@
 /**
- * Sends the requests of one process one after the other, because they share a connection. While renewals wait, they get
- * every second turn. The time-out of a request starts when it is sent. After two time-outs without a success between
- * them, the requests that waited during the second one fail, too. Renewals are always sent.
+ * Sends a process's requests one at a time, because they share a connection. Queued renewals get every second turn, and
+ * a request's timeout starts when it is sent. After two timeouts without a success in between, the requests that were
+ * queued during the second one fail too, except for renewals.
  */
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
@@ -16,7 +16,7 @@ export interface RequestOptions {
   readonly isRenewal?: boolean
 }
 
-/** @throws TIMEOUT if no answer came in time. After any other error `lead()` would not campaign again. */
+/** @throws TIMEOUT if no answer arrives in time, so that callers treat it as an outage and retry */
 export async function askWithin<T>(
   clock: Clock,
   limits: RequestLimits,
@@ -76,7 +76,7 @@ export class RequestQueue {
       },
       (error: unknown) => {
         if (isMandateError(error, 'TIMEOUT')) {
-          // One time-out may be a lost connection or a locked row.
+          // A single timeout may just be a lost connection or a locked row.
           if (this.#hasTimedOut) for (const turn of others.splice(0, earlier)) turn.reject(error)
           this.#hasTimedOut = true
         }
@@ -86,7 +86,7 @@ export class RequestQueue {
     return settledOrAborted(answer, signal)
   }
 
-  /** The queue stays busy while it starts the next request, so that a new one cannot go first. */
+  /** The queue stays busy while it starts the next request, so that a new one cannot jump ahead. */
   #next(): void {
     const { renewals, others } = this.#waiting
     const turn = this.#wasRenewal

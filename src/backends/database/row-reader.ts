@@ -2,14 +2,17 @@ import type { NamedRow } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 import type { Notice, Reader } from './notices.ts'
 
-/** After this many skipped reads an election is read although its leader lives, because its row may have been deleted. */
+/**
+ * After this many skipped reads, an election is read even though its leader is alive, because its row may have been
+ * deleted.
+ */
 const SKIPS_MAX = 10
-/** Two clocks run at different rates, so a reader waits a little longer than the lease. */
+/** A reader waits slightly longer than the lease, because the two clocks may run at different rates. */
 const MARGIN_MS = 1
 
 /**
  * Follows the row of one election. A process that follows many elections of one leader reads only one of them per
- * lease: that answer says whether the leader lives, and notices tell the rest.
+ * lease. That read shows whether the leader is alive, and notices cover everything else.
  */
 export class RowReader {
   readonly #host: DatabaseHost
@@ -18,7 +21,10 @@ export class RowReader {
   /** The last row, if nothing has been announced since. */
   #unchanged: NamedRow | undefined
   #skips = 0
-  /** The `History.version` of the last read. A store that loses writes announces nothing. */
+  /**
+   * The `History.version` of the last read. A doubt forces a new read, because a store that loses writes sends no
+   * notice.
+   */
   #version = 0
 
   /** It closes when `signal` aborts. */

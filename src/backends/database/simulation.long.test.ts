@@ -1,4 +1,4 @@
-/** `LEADERSHIPS=100000` makes it the full proof, and `FIRST_SEED` chooses other runs. */
+/** Set `LEADERSHIPS=100000` for the full run, and `FIRST_SEED` to choose other seeds. */
 import { expect, it } from 'vitest'
 import { simulate } from '../../../test/support/database/simulation.ts'
 

@@ -3,7 +3,7 @@ import type { NamedRow, View } from './election-table.ts'
 
 /** The rows of one answer, by name. */
 export class Snapshot {
-  /** Undefined: the store is missing. */
+  /** Undefined if the store does not exist. */
   readonly view: View | undefined
   readonly #rows: ReadonlyMap<string, NamedRow>
 

@@ -47,7 +47,7 @@ it('names each address of a connection that failed at several', () => {
   })
 })
 
-it('a refusal by the server is not called an outage', () => {
+it('a refusal by the server is not reported as an outage', () => {
   const error = Object.assign(new Error('The table is full'), {
     code: 'ER_RECORD_FILE_FULL',
     sqlState: 'HY000',

@@ -11,22 +11,25 @@ type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnl
 
 export interface SqlServer {
   readonly name: string
-  /** The database's error codes, by their meaning. `missing`: a table does not exist. `foreign`: it has other columns. */
+  /**
+   * The database's error codes by meaning. `missing` means that a table does not exist, and `foreign` that it has other
+   * columns.
+   */
   readonly codes: Readonly<Record<Problem, RegExp>>
-  /** The codes of refusals that last as long as the connection, also after their cause was mended. */
+  /** The codes of refusals that last as long as the connection, even after their cause has been fixed. */
   readonly spoilt?: RegExp
-  /** The codes of statements that a strict isolation level has rolled back. They are sent again. */
+  /** The codes for statements that a strict isolation level has rolled back. Those are retried. */
   readonly conflict?: RegExp
-  /** The rights that a user needs besides those on the tables. */
+  /** The privileges that a user needs besides those on the tables. */
   readonly otherRights?: string
-  /** Texts in place of the database's own, by its error code. */
+  /** Messages that replace the database's own, by error code. */
   readonly hints?: Readonly<Record<string, string>>
 }
 
 export const codeOf = (error: unknown): string =>
   String((error as { readonly code?: unknown } | undefined)?.code)
 
-/** `schema`: the statements that create the tables. */
+/** `schema` holds the statements that create the tables, which some messages show. */
 export function sqlFailure(
   error: unknown,
   { name, codes, hints, otherRights = '' }: SqlServer,
@@ -85,7 +88,7 @@ export function sqlFailure(
     return unavailable('read-only', 'this server is read-only, like a replica')
   if (Reflect.get(error, 'syscall') === 'open') {
     const problem = 'a file that the URL names cannot be read'
-    // The path may be a private key, perhaps in base64.
+    // The supposed path may really be a private key, perhaps in base64, so it must not be shown.
     if (!/-----BEGIN|LS0tLS1CRUdJTi/.test(reason)) return unavailable('unreadable-file', problem)
     return new MandateError(
       'BACKEND_UNAVAILABLE',
@@ -94,16 +97,17 @@ export function sqlFailure(
       { kind: 'unreadable-file' },
     )
   }
-  // Only an answer of the server has one of these members.
+  // Only an error from the server has one of these members.
   if ('severity' in error || 'sqlState' in error) return unavailable('server-error', `${name} refuses it`)
   return unavailable(connectionKind(messageOf(error)), `${name} does not answer`)
 }
 
-/** After a wrong separator, the server's message has the password in the name of the user. */
+/** If the URL has a wrong separator, the password becomes part of the user name that the server's message quotes. */
 function withoutPassword(reason: string): string {
   if (/\b(user|role) ["']/.test(reason))
     return reason.replace(/(\b(?:user|role) ["'][^"':;]*[:;]).*?(?=["'](?:[@, ]|$))/, '$1***')
-  // A translated message: hide all text after the first `:` or `;` in a quoted name. IPv6 addresses are skipped.
+  // The message is in another language, so hide everything after the first `:` or `;` in a quoted name, except in IPv6
+  // addresses.
   const name = /((?:["«»„“]|(?<!\p{L})')\s?(?![\da-f]*:[\da-f]*:)[^\s"'«»“”(:;]*[:;])\S.*/su
   return reason.replace(name, '$1***')
 }

@@ -10,7 +10,9 @@ export interface SqlConnection {
   query(text: string, values?: readonly unknown[]): Promise<readonly Row[]>
   /** Like `query`, but the server keeps the statement for its next use. Absent if others may share the session. */
   readonly queryPrepared?: ((text: string, values: readonly unknown[]) => Promise<readonly Row[]>) | undefined
-  /** Writes a statement to the socket before it returns, even while another one is running. Only for the exit. */
+  /**
+   * Writes a statement to the socket synchronously, even while another is running. Only used when the process exits.
+   */
   queryNow?(text: string, values: readonly unknown[]): void
   close(): Promise<void>
 }
@@ -23,7 +25,7 @@ export interface SqlRequestsOptions extends TableEnv {
 }
 
 export interface SqlCall extends Call {
-  /** Names a request without which the process cannot lead or observe at all. */
+  /** The purpose of a request without which the process can neither lead nor observe. */
   readonly vital?: string | undefined
   /** Prepares the statement if the connection can. */
   readonly prepare?: boolean
@@ -31,7 +33,7 @@ export interface SqlCall extends Call {
 
 const CONFLICT_ATTEMPTS = 10
 
-/** The database's own code of a translated error. */
+/** Returns the database's own code from a translated error. */
 export const sqlCodeOf = (error: unknown): string => codeOf((error as Error).cause)
 
 /** Sends statements, translates their errors, and replaces a connection that has become useless. */
@@ -86,7 +88,7 @@ export class SqlRequests {
     }
   }
 
-  /** For what only makes elections faster. Resolves with undefined if the server answers with an error. */
+  /** For optional features that only make elections faster. Resolves with undefined if the server returns an error. */
   async unlessRefused(text: string, { signal }: Call): Promise<readonly Row[] | undefined> {
     const { link, server, schema } = this.#options
     const send = ({ query }: SqlConnection): Promise<readonly Row[] | undefined> =>
@@ -98,8 +100,8 @@ export class SqlRequests {
   }
 
   /**
-   * Counts a failure, and is true at most once per lease. A connection keeps the rights, limits and settings of its
-   * login, so only a new one shows that an operator has corrected them.
+   * Records a failure, and returns true at most once per lease. A connection keeps the privileges, limits and settings
+   * from its login, so only a new connection reveals that an operator has corrected them.
    */
   #hasFailedForALease(vital: string | undefined): boolean {
     // Other statements may fail while the process leads. A new connection would then cost the leader its locks.

@@ -20,7 +20,9 @@ export function namedRowOf(row: Row): NamedRow {
   }
 }
 
-/** Each row repeats the facts about the store. `watchedForMs` may begin to wait for the lock of a leader. */
+/**
+ * Every row repeats the facts about the store. `watchedForMs` may start waiting for a leader's lock as a side effect.
+ */
 export function viewOf(
   rows: readonly Row[],
   watchedForMs: (named: NamedRow, row: Row) => number | undefined,

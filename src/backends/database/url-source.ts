@@ -13,14 +13,16 @@ export function isUrlSource(database: unknown): database is UrlSource {
   return !('unsafe' in database || 'raw' in database)
 }
 
-/** The `database` option, with a function tied to the async context in which the backend is created. */
+/** Returns the `database` option. A function is bound to the async context in which the backend is created. */
 export function withCallersContext<Database>(database: Database): Database {
   return isUrlSource(database) && typeof database === 'function'
     ? (inCurrentContext(database) as Database)
     : database
 }
 
-/** @throws BACKEND_UNAVAILABLE if the function fails, which may pass; INVALID_OPTIONS if it returns no string */
+/**
+ * @throws BACKEND_UNAVAILABLE if the function fails, which may be temporary; INVALID_OPTIONS if it returns no string
+ */
 export async function urlFrom(source: UrlSource): Promise<string> {
   let url: unknown
   try {

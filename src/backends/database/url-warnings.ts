@@ -9,8 +9,8 @@ interface Options {
 }
 
 /**
- * A warning for each part of a URL that does not have the effect that it suggests. These parts cannot be given that
- * effect: an upgraded program would move to other tables, and lead beside its earlier version.
+ * Returns a warning for each part of a URL that does not have the effect that it suggests. They cannot be made to work
+ * now, because an upgraded program would move to other tables and lead alongside its earlier version.
  */
 export function ignoredKeys({ database, prefix = 'mandate', leaseMs }: Options): readonly MandateError[] {
   const url = typeof database === 'string' ? DatabaseUrl.parse(database) : undefined

@@ -44,7 +44,7 @@ export function unlessExisting(error: Error): void {
 
 export const errorOf = ({ code, errmsg }: WriteError): Error => Object.assign(new Error(errmsg), { code })
 
-/** A client that connects on first use fails in this way forever if that first attempt has failed. */
+/** A client that connects on first use keeps failing with this error if that first attempt has failed. */
 export const hasGivenUp = (error: unknown): boolean =>
   isError(error) && error.name === 'MongoTopologyClosedError'
 
@@ -57,7 +57,7 @@ export function failureOf(cause: unknown): unknown {
   // The server quotes the whole command, with the application's metadata.
   const message = messageOf(cause).replace(/ to execute command \{ (\w+: \S+),.*/s, ' to execute { $1 }')
   if (code === INVALID_NAMESPACE || cause.name === 'MongoInvalidArgumentError') return refusedUrl(cause)
-  // The shared tiers of Atlas use one code for all refusals, so their texts count too.
+  // Atlas's shared tiers use one code for all refusals, so the message has to be checked too.
   if (code === AUTHENTICATION_FAILED || /requires authentication|^bad auth/.test(message)) {
     const text = `MongoDB rejects the credentials, so check the user, the password and authSource: ${message}`
     return new MandateError('UNAUTHORIZED', text, { reason: message }, { cause })

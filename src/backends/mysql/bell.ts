@@ -1,6 +1,6 @@
 /**
- * MySQL has no notifications. Instead each process holds a named lock for its session, for which the others wait, and
- * lets go of it for a moment when it changes an election.
+ * MySQL has no notifications. Instead, each process holds a named lock for its session, which the others wait for, and
+ * releases it briefly ("rings") when it changes an election.
  */
 import type { TableEnv } from '../database/define-database.ts'
 import type { Call, NamedRow } from '../database/election-table.ts'
@@ -23,7 +23,7 @@ export class Bell {
 
   constructor(link: Link<Connection>, source: ConnectionSource, prefix: string, o: TableEnv) {
     this.#link = link
-    // It finds no row, and so does not wait, if the election has changed since it was read.
+    // If the election has changed since it was read, this statement finds no row and so does not wait.
     const hear = `SELECT get_lock(session, ${LOCK_WAIT_S}) AS is_free, release_lock(session)
 FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS NOT NULL`
     const wait = async (
@@ -44,14 +44,14 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
   }
 
   /**
-   * Releases the lock of a session for a moment (`ring`) or for good (`drop`), or takes it again (`hold`), since a lock
-   * ends with its connection. Never rejects: without locks, elections are polled.
+   * Releases a session's lock briefly (`ring`) or permanently (`drop`), or takes it again (`hold`), since a lock ends
+   * with its connection. It never rejects, because elections fall back to polling without locks.
    */
   async use(how: keyof typeof STATEMENTS, session: string, { signal }: Call): Promise<void> {
     const lock = async ({ locks, query }: Connection): Promise<void> => {
       if (locks.has(session) !== (how !== 'hold')) return
       const [row] = await query(STATEMENTS[how], [session])
-      // A connection that was lost may still hold it.
+      // Taking the lock can fail, because a lost connection may still hold it.
       if (row?.['is_held'] === '1') locks.add(session)
       else locks.delete(session)
     }

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { sourceOf } from './clients.ts'
 import type { MysqlConnection } from './clients.ts'
 
-it('destroys a connection of a pool that gives no answer to its settings', async () => {
+it('destroys a pooled connection that does not answer its SET statement', async () => {
   let isDestroyed = false
   const silent: MysqlConnection = {
     query: () => new Promise(() => undefined),

@@ -1,4 +1,4 @@
-/** Makes one connection of any MySQL client that the application has. Only the members that are used are declared. */
+/** Opens connections with the application's MySQL client. Only the members that are used are declared. */
 import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
@@ -38,7 +38,7 @@ export interface MysqlPool {
   getConnection(): Promise<MysqlConnection>
 }
 
-/** The pool behind one with promises. */
+/** The callback pool behind a promise pool. */
 interface CorePool {
   readonly config?: { readonly connectionConfig?: MysqlConnection['config'] }
 }
@@ -63,17 +63,17 @@ export interface ConnectOptions {
 
 export interface ConnectionSource {
   connect(o: ConnectOptions): Promise<Connection>
-  /** False: `connect` returns the same connection each time. */
+  /** False if `connect` returns the same connection each time. */
   readonly isPool: boolean
   /** A likely reason why no connection opens. */
   readonly hint?: string
 }
 
 /**
- * Limits the wait for a row, because a transaction that hangs with a lock would block all later statements of this
- * connection. Also limits the wait for a table: MySQL keeps the statement of a client that has left. `read_only` does
- * not bind users such as root, who would elect on a replica. MySQL executes the comments with a number, MariaDB those
- * with M.
+ * Limits the wait for a row lock, because a hanging transaction would block all later statements on this connection.
+ * The wait for a table is limited too, because MySQL keeps running the statement of a client that has left. The session
+ * is made read-only on a read-only server, because `read_only` does not apply to users such as root, who would
+ * otherwise elect on a replica. MySQL executes the comments with a number, and MariaDB those with M.
  */
 const SETTINGS = `SET SESSION innodb_lock_wait_timeout = 1, lock_wait_timeout = 3, autocommit = 1,
   time_zone = '+00:00', sql_safe_updates = 0, /*!80000 transaction_isolation */ /*M! tx_isolation */ = 'REPEATABLE-READ',
@@ -108,8 +108,8 @@ async function byPool(
   // The last user of a borrowed connection may have left a transaction open, in which no win would be committed.
   const reset = async (lent: MysqlConnection): Promise<void> => {
     await lent.query({ sql: 'ROLLBACK AND NO CHAIN NO RELEASE', ...ROWS_AS_TEXT })
-    // The last user may also have selected another database. Elections there are separate.
-    // `changeUser` overwrites the configuration of the connection.
+    // The last user may also have selected another database, which has its own elections. The pool's configuration
+    // comes first, because `changeUser` overwrites the connection's.
     const { database = '' } =
       (pool.pool as CorePool | undefined)?.config?.connectionConfig ?? lent.config ?? {}
     if (database) await lent.query({ sql: `USE \`${database.replaceAll('`', '``')}\``, ...ROWS_AS_TEXT })
@@ -166,7 +166,7 @@ async function byUrl(
   const { createConnection } = await loadMysql()
   const options = mysqlOptions(uri)
   let socket: Socket | undefined
-  // `mysql2` never destroys a socket. With a silent server it would keep this process alive.
+  // `mysql2` never destroys a socket, so with an unresponsive server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
     (socket = socketPath
       ? connectTo(socketPath)
@@ -219,7 +219,7 @@ async function prepared(
   client.on('end', lost)
   const send = async (sql: string): Promise<unknown> => {
     const [result] = await client.query({ sql, ...ROWS_AS_TEXT }).catch((error: unknown) => {
-      // If a statement is running, the client reports a loss to it alone.
+      // If a statement is running, the client reports a lost connection only to that statement.
       if ((error as { readonly fatal?: unknown }).fatal === true) lost()
       throw error
     })
@@ -228,7 +228,7 @@ async function prepared(
   const stopListening = (): void => {
     client.off('end', lost)
     client.off('error', lost)
-    // An error without a listener ends the process. The application's own connection may be prepared many times.
+    // An error without a listener would crash the process. Removing it first avoids duplicates on a reused connection.
     client.off('error', ignore)
     client.on('error', ignore)
   }

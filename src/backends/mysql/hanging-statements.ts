@@ -1,6 +1,6 @@
 /**
- * A statement that waits for its commit keeps its thread on the server after the client has left, for example while a
- * semi-synchronous replica is away. Each repetition would take another one, until the server refuses the application.
+ * A statement that is waiting for its commit keeps its server thread after the client has left, for example while a
+ * semi-synchronous replica is down. Each retry would take another thread, until the server refuses the application.
  */
 import { MandateError } from '../../errors.ts'
 import type { SqlConnection } from '../database/sql-requests.ts'
@@ -13,7 +13,7 @@ export class HangingStatements {
   /** The threads of connections that were closed before their answer. */
   readonly #abandoned = new Set<number>()
 
-  /** Takes a new connection. @throws BACKEND_UNAVAILABLE, and closes it, while too many statements hang */
+  /** Accepts a new connection, or closes it if too many statements are hanging. @throws BACKEND_UNAVAILABLE */
   async admit<C extends ThreadConnection>(connection: C): Promise<C> {
     if (this.#abandoned.size >= HANGING_MAX) await this.#forgetEnded(connection)
     if (this.#abandoned.size < HANGING_MAX) return this.#watched(connection)
@@ -23,7 +23,7 @@ export class HangingStatements {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {})
   }
 
-  /** Users see their own threads without a further right. A proxy may show none. */
+  /** Users can see their own threads without any extra privilege. A proxy may show none. */
   async #forgetEnded({ query }: SqlConnection): Promise<void> {
     const asked = [...this.#abandoned]
     const rows = await query(

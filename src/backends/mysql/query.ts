@@ -5,8 +5,9 @@ import type { Row } from '../database/sql-rows.ts'
 export const THEN = ';\n'
 
 /**
- * Sends the first statement of a connection, and returns its `query`. That resolves with the rows of all statements in
- * a text, where a write counts as one row with `count`. They travel one by one if a proxy or the client demands it.
+ * Sends a connection's first statement, and returns its `query` function. That resolves with the rows of all statements
+ * in a text, where a write yields one row with `count`. Statements are sent one by one if a proxy or the client
+ * requires it.
  */
 export async function queryBy(
   send: (sql: string) => Promise<unknown>,
@@ -28,7 +29,7 @@ export async function queryBy(
   }
 }
 
-/** Writes values into a statement, without escapes, which depend on the server's mode, and without a character set. */
+/** Inlines values into a statement. It avoids escapes, which depend on the server's SQL mode, and character sets. */
 export function withValues(text: string, values: readonly unknown[]): string {
   return text.replaceAll(/\$(\d)/g, (_, index: string) => literal(values[Number(index) - 1]))
 }

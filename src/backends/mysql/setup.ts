@@ -35,7 +35,7 @@ export class MysqlSetup {
   async create(formerScope: string | undefined, o: Call): Promise<void> {
     const { fill, refill } = this.#schema
     const isNew = !this.#hasTables && formerScope === undefined
-    // A user who only has to refill the tables may lack the right to create any.
+    // A user who only has to refill the tables may lack the privilege to create any.
     if (!this.#hasTables) await this.#define(o)
     else if (formerScope === undefined) await pause(this.#env.clock, FIRST_START_MS, o.signal)
     await this.#sql.ask(isNew ? fill : refill, [formerScope?.replace('mysql:', '') ?? null], o)
@@ -53,7 +53,7 @@ export class MysqlSetup {
     return store['server'] === current?.['answer'] ? Number(store['quiet_us']) : undefined
   }
 
-  /** Needs the store. Only the first call does anything. */
+  /** Detects the server's features, which needs the tables to exist. Only the first call does anything. */
   async inspect(o: Call): Promise<void> {
     if (this.#isInspected) return
     const { hasIdentity, hasLocks, logsStatements } = this.#schema

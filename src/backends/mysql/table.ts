@@ -41,11 +41,11 @@ export class MysqlTable implements ElectionTable {
   readonly #sql: SqlRequests
   readonly #setup: MysqlSetup
   readonly #bell: Bell
-  /** The rows of writes that failed. A transaction may hold one, and waiting for it again would delay the renewals. */
+  /** The rows of failed writes. A transaction may be holding one, and waiting for it again would delay the renewals. */
   readonly #suspects = new Set<string>()
   #hasJoined = false
   #wasWritable = false
-  /** When a read last left a server that had become read-only, in `clock.monotonicMs()`. */
+  /** The `clock.monotonicMs()` at which a read last dropped its connection to a server that had become read-only. */
   #leftAtMs = -Infinity
 
   constructor(source: ConnectionSource, prefix: string, o: TableEnv) {
@@ -105,20 +105,21 @@ export class MysqlTable implements ElectionTable {
     void this.#bell.use('drop', id, o)
   }
 
-  /** The end of the connection then wakes the standbys. */
+  /** No ring is needed, because the end of the connection wakes the standbys. */
   leaveNow({ id }: EndingSession): void {
     this.#link.current?.queryNow?.(this.#statement('leave'), [id, 0])
   }
 
   async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
     const results = await this.#change(releases, o, (unlocked) => {
-      // Only a release that waits for its row keeps new transactions of the former leader out.
+      // If all rows are locked, wait for them anyway, because only a waiting release keeps the former leader's new
+      // transactions out.
       const sent = unlocked.length > 0 ? unlocked : releases
       const list = sent.map(({ name, token, successor }) => [name, token, successor])
       return [...creating(sent), ['free', list, session], ['freed', list]]
     })
     void this.#bell.use('ring', session, o)
-    // If a successor was quick, only the count shows that its row was freed.
+    // If a successor has already taken a row, only the count shows that it was freed.
     const isComplete = changedRows(results.findLast((row) => 'count' in row)) === releases.length
     return (isComplete ? releases : results).flatMap(({ name }) => (typeof name === 'string' ? [name] : []))
   }
@@ -164,7 +165,7 @@ export class MysqlTable implements ElectionTable {
     await Promise.all([this.#link.close(), this.#bell.close()])
   }
 
-  /** Sends the steps for these rows. If a transaction holds one of them, the others get a second attempt. */
+  /** Sends the steps for these rows. If a transaction has locked one of them, the others get a second attempt. */
   async #change<T extends RowVersion>(
     rows: readonly T[],
     o: Call,
@@ -198,7 +199,10 @@ export class MysqlTable implements ElectionTable {
     return this.#askAll([[name, ...values]], o)
   }
 
-  /** Dropped tables behave like empty ones. A write that has changed nothing may have met a server that only reads. */
+  /**
+   * Dropped tables behave like empty ones. If a write has changed nothing, the server may be read-only, which is
+   * checked too.
+   */
   async #askAll(steps: readonly Step[], o: Call): Promise<readonly Row[]> {
     const isWrite = !this.#statement(steps[0]![0]).startsWith('SELECT')
     const all: readonly Step[] = isWrite && steps.at(-1)?.[0] !== 'read' ? [...steps, ['isWritable']] : steps
@@ -213,11 +217,14 @@ export class MysqlTable implements ElectionTable {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'read-only' })
   }
 
-  /** An observer writes nothing that could be refused. True at most once per lease, and never for a replica from the start. */
+  /**
+   * Detects a demoted primary for an observer, which has no writes that could be refused. Returns true at most once per
+   * lease, and never for a server that was a replica from the start.
+   */
   #isDemoted(isWritable: boolean): boolean {
     const nowMs = this.#options.env.clock.monotonicMs()
     this.#wasWritable ||= isWritable
-    // A single connection reaches no other server.
+    // A connection that the application has passed cannot be reopened to another server.
     if (isWritable || !this.#wasWritable || this.#hasJoined || !this.#isPool) return false
     if (nowMs - this.#leftAtMs < this.#options.leaseMs) return false
     this.#leftAtMs = nowMs

@@ -5,7 +5,7 @@
 import { codeOf } from '../database/sql-failure.ts'
 import { exponentialMs } from '../../waiting/back-off.ts'
 
-/** So many failures cause no pause, because a server that stops breaks handshakes, too. */
+/** This many failures cause no delay, because a server that is stopping also breaks handshakes. */
 const FREE_FAILURES = 3
 const PAUSE_FIRST_MS = 1000
 const PAUSE_MAX_MS = 60_000

@@ -65,7 +65,7 @@ it('reports missing notices once, even after another connection', async () => {
   expect(await reportsOf('with answers')).toEqual(unheard)
 })
 
-it('does not take a blocked event loop for a pooler', async () => {
+it('does not mistake a blocked event loop for a pooler', async () => {
   const clock = manualClock()
   const connection = { query: async () => [], close: async () => undefined }
   let listener: ConnectionEvents | undefined
@@ -155,7 +155,7 @@ it('probes again if two connections are lost during the probe', async () => {
   const listeners: ConnectionEvents[] = []
   const query = async (text: string) => {
     const listener = listeners.at(-1)
-    // `pg` reports a loss as an error, and again as the end.
+    // `pg` reports a lost connection twice, as 'error' and as 'end'.
     if (listeners.length <= 2) for (const _ of ['error', 'end']) listener?.lost()
     else listener?.notice(/'(probe \w+)'/.exec(text)?.[1] ?? '')
     return [{ pid: 2 }]

@@ -45,7 +45,7 @@ export class PostgresLink {
       const probing = new AbortController()
       o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
       const lost = (): void => {
-        // No notice can arrive any more, so the next connection repeats the probe.
+        // The probe's notice can no longer arrive, so the next connection repeats the probe.
         if (!probing.signal.aborted && ++losses <= PROBE_REPEATS_MAX) probing.abort()
         o.lost()
         // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
@@ -63,7 +63,7 @@ export class PostgresLink {
       )
       notices.arrive = this.#isNotified === true
       const timeoutMs = Math.ceil(connectMs)
-      // The only Client of an application is never abandoned.
+      // An application's single Client is never abandoned, so it needs no lock timeout.
       if (!this.keepsLocks) return source.connectAside ? withLockTimeout(connection, timeoutMs) : connection
       if (this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
@@ -91,9 +91,9 @@ export class PostgresLink {
   }
 
   /**
-   * Sends a notice over a second connection. A pooler in transaction mode keeps no locks, and passes on notices only
-   * with the answers to statements. So the first connection sends nothing meanwhile. Resolves with undefined if
-   * `signal` aborts.
+   * Tests whether notices arrive, by sending one over a second connection. A pooler in transaction mode keeps no locks,
+   * and delivers notices only along with the results of statements, so the first connection stays idle meanwhile.
+   * Resolves with undefined if `signal` aborts.
    */
   async #isProbeReceived(
     connection: ListeningConnection,
@@ -131,12 +131,13 @@ export class PostgresLink {
       })
     })
     const ms = Math.min(connectMs / 4, Math.max(PROBE_MAX_MS, loginMs))
-    // Two waits, because an application that starts may block the event loop for all of the first.
+    // Wait twice, because a starting application may block the event loop for the whole first wait.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
     const isReceived = (await wait()) || (await wait())
     if (signal.aborted) return undefined
     if (isReceived) return true
-    // A notice waits for the commit of the one before, which hangs while a synchronous standby is away.
+    // A notice waits for the previous one's commit, which hangs while a synchronous standby is down. A matching pid
+    // still shows that there is no pooler.
     if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return true
     const [cause, fix] = causeAndFix(stage, refusal)
     const effect =

@@ -5,8 +5,8 @@
 import type { SqlConnection } from '../database/sql-requests.ts'
 
 /**
- * For a connection whose session other clients may get, as behind a pooler. The limit is part of each request, which is
- * one transaction. A request with two statements takes no parameters, so the values are written into its text.
+ * For a connection whose server session may be shared, as behind a pooler. The limit is sent with each request, which
+ * is one transaction. A request with two statements cannot have parameters, so the values are inlined.
  */
 export function withLockTimeout(connection: SqlConnection, timeoutMs: number): SqlConnection {
   return {
@@ -21,7 +21,7 @@ export function withValues(text: string, values: readonly unknown[]): string {
   return text.replaceAll(/\$(\d+)/g, (_, n: string) => literalOf(values[Number(n) - 1]))
 }
 
-/** The server reads it in the same way with any `standard_conforming_strings` and `backslash_quote`. */
+/** Returns a literal that means the same under any `standard_conforming_strings` and `backslash_quote`. */
 function literalOf(value: unknown): string {
   const escaped = (sign: string): string => `\\x${sign.charCodeAt(0).toString(16).padStart(2, '0')}`
   // oxlint-disable-next-line no-control-regex -- A zero byte would end the request.

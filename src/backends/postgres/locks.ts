@@ -1,6 +1,6 @@
 /**
- * Token mode: the connection of a leader holds an advisory lock, which the server frees when the process dies. Each
- * connection locks its own number, because the server may notice late that an earlier one is lost.
+ * In token mode, a leader's connection holds an advisory lock, which the server frees when the process dies. Each
+ * connection uses its own lock key, because the server may be slow to notice that an earlier connection is gone.
  */
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
 import { channelOf, tablesOf } from './schema.ts'

@@ -5,7 +5,9 @@ import type { Row } from '../database/sql-rows.ts'
 
 type Query = (text: string, values: readonly unknown[], name?: string) => Promise<readonly Row[]>
 
-/** The statement is unknown or exists already, names are not supported, or a wrapper has garbled it. */
+/**
+ * The errors for a prepared statement that is unknown, already exists, is not supported, or was garbled by a wrapper.
+ */
 const NOT_PREPARED = /^(26000|42P05|0A000|42601)$/
 
 const isFromServer = (error: unknown): boolean => 'severity' in Object(error)
@@ -34,7 +36,10 @@ export function preparing(query: Query): Query {
   }
 }
 
-/** If a proxy mixes up server sessions, a name must still never stand for another statement. */
+/**
+ * The name is a hash of the text, so that it never stands for another statement, even if a proxy mixes up server
+ * sessions.
+ */
 function nameOf(text: string): string {
   return `mandate_${createHash('sha256').update(text).digest('hex').slice(0, 16)}`
 }

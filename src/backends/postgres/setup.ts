@@ -10,7 +10,7 @@ import type { Features } from './statements.ts'
 
 const mayCall = (signature: string): string => `has_function_privilege('${signature}', 'EXECUTE')`
 
-/** Each is false or fails if the server lacks the feature. */
+/** Each probe returns false or fails if the server lacks the feature. */
 const PROBES: Readonly<Record<keyof Features, string>> = {
   identity: `pg_postmaster_start_time() IS NOT NULL AND 'pg_class'::regclass::oid IS NOT NULL`,
   timeline: `${TIMELINE} IS NOT NULL`,
@@ -71,7 +71,7 @@ export class PostgresSetup {
   async create(formerScope: string | undefined, o: Call): Promise<void> {
     const { tables, fill, refill } = this.#schema
     const isNew = !this.#hasTables && formerScope === undefined
-    // A role that only has to refill the tables may lack the right to create any.
+    // A role that only has to refill the tables may lack the privilege to create any.
     if (!this.#hasTables) await this.#define(isNew ? [tables, fill] : [tables], o)
     if (!isNew) await this.#sql.ask(refill, [formerScope?.replace('postgres:', '') ?? ''], o)
     await this.find(o)
@@ -94,14 +94,17 @@ export class PostgresSetup {
       if (attemptsLeft === 0) throw error
       if (DUPLICATE.test(sqlCodeOf(error))) return this.#define(statements, o, attemptsLeft - 1)
       if (sqlCodeOf(error) !== NO_SCHEMA || !this.#prefix.includes('.')) throw error
-      // Only now, because CREATE SCHEMA IF NOT EXISTS needs its privilege even if the schema exists.
+      // The schema is created only now, because CREATE SCHEMA IF NOT EXISTS needs its privilege even if the schema
+      // exists.
       await this.#define([namespace, ...statements], o, attemptsLeft - 1).catch((refusal: unknown) => {
         throw sqlCodeOf(refusal) === '42501' ? error : refusal
       })
     }
   }
 
-  /** The server refuses only writes, so an observer would find every election vacant. @throws FORBIDDEN */
+  /**
+   * Row-level security hides rows without an error, so an observer would find every election vacant. @throws FORBIDDEN
+   */
   async #refuseHiddenRows(o: Call): Promise<void> {
     const [table] = (await this.#sql.unlessRefused(this.#schema.hidden, o)) ?? []
     if (table === undefined) return

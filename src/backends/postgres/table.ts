@@ -124,7 +124,8 @@ export class PostgresTable implements ElectionTable {
   async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
     const values = [session, json(releases)]
     const freed = await this.#ask('free', values, o)
-    // New transactions of the guard pass a waiting release, so they could keep its row locked forever.
+    // New guarded transactions can overtake a waiting release and keep its row locked forever, so record the
+    // resignation.
     if (freed.length < releases.length) {
       await this.#ask('resigned', values, o)
       await this.#frozen.end(releases, session, o)

@@ -11,7 +11,7 @@ export async function clientOfUrl(url: string, options: object) {
   const client = new Redis(address, { ...ofUrl, ...options })
   const { tls, host = '', path, sentinels } = client.options
   if (path || sentinels) return client
-  // Proxies choose the server by this name, and `ioredis` sends none.
+  // Proxies route by the TLS server name, which `ioredis` does not send by itself.
   const servername = isIP(host) === 0 ? host : undefined
   const byName: object = tls
     ? { tls: { servername, ...(tls as object), lookup: storeLookup } }

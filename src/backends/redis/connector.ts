@@ -10,7 +10,7 @@ interface Options {
 }
 
 export class Connector {
-  /** `ioredis` reads it if the socket fails before it listens. */
+  /** `ioredis` reads this if the socket fails before it has added its own listener. */
   firstError: Error | undefined
   readonly #options: Options
   #socket: Socket | undefined

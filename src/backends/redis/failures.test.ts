@@ -20,7 +20,7 @@ it.each([
   ],
   [new Error('READONLY You cannot write against a read only replica.'), 'read-only'],
   [new Error('OOM command not allowed'), 'store-full'],
-])('does not take a refusal for silence: %s', (error, kind) => {
+])('does not mistake a refusal for an outage: %s', (error, kind) => {
   expect(failureOf(error, 'mandate')).toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind })
 })
 

@@ -25,7 +25,7 @@ function race(client = {}) {
   return { outer, lost, attempts, opening }
 }
 
-it('takes the next sentinel beside a silent one, and begins there the next time', async () => {
+it('tries the next sentinel alongside a silent one, and starts there the next time', async () => {
   const client = {}
   const { attempts, opening, lost } = race(client)
   await vi.advanceTimersByTimeAsync(1000)
@@ -43,7 +43,7 @@ it('takes the next sentinel beside a silent one, and begins there the next time'
   expect(race(client).attempts[0]?.first).toBe(1)
 })
 
-it('rejects at a refusal, and begins no further attempt', async () => {
+it('rejects on a refusal, and starts no further attempt', async () => {
   const { attempts, opening } = race()
   attempts[0]?.answer.reject(new Error('WRONGPASS'))
   await expect(opening).rejects.toThrow('WRONGPASS')

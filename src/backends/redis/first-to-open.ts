@@ -1,9 +1,15 @@
-/** Tries the next sentinel while one is silent or names no master. The clients would keep asking that one. */
+/**
+ * Tries the next sentinel if one is unresponsive or names no master. The clients themselves would keep asking the same
+ * one.
+ */
 import { isRedisError } from './failures.ts'
 
-/** An attempt that takes longer gets a rival, which begins at the next sentinel. */
+/** If an attempt takes longer than this, a concurrent one starts at the next sentinel. */
 const HEAD_START_MS = 1000
-/** The head start passes in steps, so a blocked event loop hardly counts. A rival would only add to the load. */
+/**
+ * The head start is counted in steps, so that a blocked event loop does not trigger another attempt and add to the
+ * load.
+ */
 const STEP_MS = 50
 
 interface Attempt {
@@ -48,7 +54,7 @@ export function firstToOpen<Open extends { close(): Promise<void> }>(
         return resolve(connection)
       }
       const failed = (error: unknown): void => {
-        // The end of a rival says nothing.
+        // The failure of an attempt that was aborted in favour of another is ignored.
         if (attempt.signal.aborted && !signal.aborted) return
         if (!signal.aborted && isRedisError(error, 'master-down')) {
           attempt.abort()

@@ -15,7 +15,7 @@ export interface Client {
 }
 export type Closable = Partial<Client>
 
-/** Rejects at the first failure. The cluster would try forever, and only emit the reason. */
+/** Rejects on the first failure. The cluster client itself would retry forever, and only emit the reason. */
 export function clientOfNode<Node>(
   cluster: Client & { nodeClient?(node: object): Promise<Node> },
   node: object,
@@ -26,7 +26,7 @@ export function clientOfNode<Node>(
   })
 }
 
-/** Start nodes may answer while the others have another password, or announce addresses of another network. */
+/** The startup nodes may answer while the others have another password, or announce addresses in another network. */
 const nodeFailure = (error: unknown): Error =>
   new Error(`${messageOf(error)} (at a node that the cluster names)`)
 
@@ -60,7 +60,10 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
 const isRefusal = (error: unknown): boolean =>
   isRedisError(error, 'wrong-login', 'no-permission', 'unknown-master')
 
-/** The errors of the root nodes explain a failure only if all of them failed. A refusal says more than a dead node. */
+/**
+ * The root nodes' errors explain a failure only if all of them have failed. A refusal is more informative than a dead
+ * node.
+ */
 function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
   const errors = skipped.filter(isError)
   const reason = errors.find(isRefusal) ?? errors.at(-1) ?? error

@@ -13,7 +13,7 @@ function contactWith(...pings: readonly (() => Promise<unknown>)[]) {
 it.each([
   ['answers', () => Promise.resolve('PONG')],
   ['forbids PING', failing('NOPERM')],
-])('one sentinel that %s confirms, and a silent one is asked once', async (_, answer) => {
+])('one sentinel that %s is enough to confirm, and a silent one is asked only once', async (_, answer) => {
   const ignored = vi.fn(silent)
   const { contact } = contactWith(ignored, failing('ECONNREFUSED'), answer)
   await contact.confirm()

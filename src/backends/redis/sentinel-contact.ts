@@ -1,4 +1,6 @@
-/** Decides whether a failover would have been noticed. Without contact to a sentinel, the master may be a former one. */
+/**
+ * Decides whether a failover would have been noticed. Without contact with a sentinel, the master may be a former one.
+ */
 import { MandateError, messageOf } from '../../errors.ts'
 import { isRedisError } from './failures.ts'
 
@@ -7,7 +9,7 @@ const FORBIDDEN =
 const UNAUTHORIZED =
   'a sentinel rejects the credentials, so it reports no failover. Start this process with the new password'
 
-/** Sentinels tell each other of a failover every two seconds. After this time, all that are in contact know of it. */
+/** Sentinels tell each other of a failover every two seconds. After this time, every connected sentinel knows of it. */
 const SPREAD_MS = 10_000
 
 /** A connection that subscribes to the notices of a sentinel. */
@@ -33,11 +35,11 @@ export class SentinelContact {
   readonly #warnings = new Set<string>()
   readonly #listeners = new Set<Listener>()
   readonly #subscribed = new Set<Listener>()
-  /** Why the answers of a listener confirm nothing. A sentinel does not repeat the notices that were missed. */
+  /** For each listener, why its answers prove nothing. A sentinel does not repeat the notices that were missed. */
   readonly #doubts = new Map<Listener, string>()
   /** The time at which an interrupted listener subscribed again. */
   readonly #returnedAt = new Map<Listener, number>()
-  /** At most one PING is under way to each sentinel, so nothing piles up at a silent one. */
+  /** At most one PING is in flight to each sentinel, so that nothing piles up at an unresponsive one. */
   readonly #asked = new Set<Listener>()
   readonly #waiters: { resolve(): void; reject(error: Error): void }[] = []
 
@@ -49,7 +51,7 @@ export class SentinelContact {
   add(listener: Listener): Handlers {
     this.#listeners.add(listener)
     let hasPromoted = false
-    // A sentinel that returns causes no look-up, because it may still name a former master.
+    // A sentinel that comes back triggers no lookup, because it may still name a former master.
     const subscribed = (): void => {
       if (hasPromoted) return
       if (this.#doubts.has(listener)) this.#returnedAt.set(listener, performance.now())
@@ -108,7 +110,10 @@ export class SentinelContact {
     }
   }
 
-  /** A sentinel that stayed connected has reported no failover. So sentinels that returned earlier count again. */
+  /**
+   * A sentinel that stayed connected has reported no failover, so the sentinels that came back earlier can be trusted
+   * again.
+   */
   #confirmed(askedAt: number): void {
     for (const { resolve } of this.#waiters.splice(0)) resolve()
     for (const [listener, returnedAt] of this.#returnedAt) {

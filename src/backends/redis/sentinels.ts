@@ -2,7 +2,7 @@
 import { getEventListeners } from 'node:events'
 import type { SentinelContact } from './sentinel-contact.ts'
 
-/** By default `ioredis` is deaf to a restarted sentinel for a minute. */
+/** By default, `ioredis` takes a minute to reconnect to a restarted sentinel. */
 export const SENTINEL_RECONNECT_MS = 500
 
 const keyOf = (options: object): string =>
@@ -15,7 +15,7 @@ export function sentinelCount(client: { readonly options?: object; duplicate(): 
   return Array.isArray(all) ? all.length : 0
 }
 
-/** The option that lists the same sentinels from the index `first` on. */
+/** Returns the option with the same sentinels, rotated to start at the index `first`. */
 export function sentinelsFrom(first: number, options: object = {}): object {
   const all: unknown = Reflect.get(options, keyOf(options))
   return Array.isArray(all) ? { [keyOf(options)]: [...all.slice(first), ...all.slice(0, first)] } : {}
@@ -51,13 +51,16 @@ export function dialledBy(redis: object): string {
   return `${stream?._host ?? stream?.remoteAddress}:${stream?.remotePort}`
 }
 
-/** Firewalls forget idle connections, and version 5 of the client waits for two hours. */
+/** Firewalls drop idle connections, and version 5 of the client sends its first keep-alive only after two hours. */
 const KEEP_ALIVE_MS = 10_000
 
 /** `+promoted-slave` has the form `slave … @ NAME HOST PORT`. `+switch-master` has no `@`. */
 const isPromotion = (notice: string, name: string | undefined): boolean => notice.includes(` @ ${name} `)
 
-/** Repeats the subscription of `ioredis`, which hides a refusal, and gives up on a sentinel that starts late. */
+/**
+ * Subscribes again, because `ioredis` hides a refusal of its own subscription and gives up on a sentinel that starts
+ * late.
+ */
 export function subscribeToSentinels(redis: object, contact: SentinelContact): void {
   const { connector, options } = redis as Internals
   for (const { client } of connector?.failoverDetector?.sentinels ?? []) {
@@ -152,7 +155,9 @@ export function listenToSentinels(
   })
 }
 
-/** Node.js 20 leaves a listener on the signal for each socket that has failed. Returns the pause in ms. */
+/**
+ * Removes the listener that Node.js 20 leaves on the signal for each failed socket, and returns the retry delay in ms.
+ */
 function beforeRetry(signal: AbortSignal): number {
   for (const listener of getEventListeners(signal, 'abort'))
     signal.removeEventListener('abort', listener as () => void)
