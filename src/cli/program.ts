@@ -143,7 +143,7 @@ function swallowedFlags(args: readonly string[], spec: CommandSpec): readonly st
 function repeatedFlags(args: readonly string[]): readonly string[] {
   return ['--config', '--health']
     .filter((name) => args.filter((word) => word.split('=')[0] === name).length > 1)
-    .map((name) => `only the last ${name} has an effect: join them into one`)
+    .map((name) => `only the last ${name} has an effect: combine them into one`)
 }
 
 type Act = (spec: CommandSpec, flags: CommandContext['flags'], operands: readonly string[]) => Promise<void>

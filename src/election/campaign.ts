@@ -28,7 +28,7 @@ const RETRY_MAX_MS = 5000
 const SHORT_SESSIONS = 5
 const SHORT_SESSION_MS = 10_000
 const SESSIONS_END =
-  'one session after the other ends before a win: if the network or the store is slow, choose a longer lease, or on Consul a longer check'
+  'sessions keep ending before a win: if the network or the store is slow, choose a longer lease, or on Consul a longer check'
 
 export interface CampaignOptions extends Cancellable {
   /**

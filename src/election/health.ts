@@ -95,7 +95,7 @@ function advising(check: HealthCheck, advise: (advice: string) => void): HealthC
     const answer: unknown = await check(signal)
     if (answer !== false && Reflect.get(Object(answer), 'ok') !== false) return
     advise(
-      'the health check answered no without throwing, which counts as healthy: use health: { isHealthy } for a predicate',
+      'the health check returned a negative result without throwing, which counts as healthy: use health: { isHealthy } for a predicate',
     )
   }
 }

@@ -185,7 +185,7 @@ class Gateway {
         "a list such as ['http://127.0.0.1:2379'], without passwords",
       )
     if (user !== undefined && typeof password !== 'string')
-      throw invalidOption('password', NOT_SHOWN, 'a text')
+      throw invalidOption('password', NOT_SHOWN, 'a string')
     for (const endpoint of user === undefined ? [] : this.#endpoints)
       this.#logins.set(endpoint, new SharedLogin(() => this.#logIn(endpoint, { name: user, password })))
     this.#fetch = fetchWith

@@ -120,7 +120,7 @@ async function read(path: string): Promise<Map<string, Mark>> {
     // A damaged file must not count as empty, because every old token would then be accepted.
     throw new MandateError(
       'DATA_CORRUPT',
-      `${path} holds no tokens (${reason}): restore it. Only before the first token, delete it instead`,
+      `${path} holds no tokens (${reason}): restore it from a backup, or delete it if it has never stored a token`,
       { file: path, offset: 0, reason },
       { cause },
     )

@@ -190,7 +190,10 @@ export function serverUrl(given: unknown): string | undefined {
 /** The error for a stale token, after which nothing was written. `newest` is the resource's newest token, if known. */
 export function staleToken(fence: Fence, newest?: bigint): MandateError<'LEADERSHIP_LOST'> {
   const { token, election } = fence
-  const by = newest === undefined ? 'it is no longer that of the leader' : `token ${newest} was here`
+  const by =
+    newest === undefined
+      ? 'it no longer belongs to the leader'
+      : `the resource has already seen token ${newest}`
   return new MandateError(
     'LEADERSHIP_LOST',
     `the write with token ${token} of election '${election}' is refused: ${by}`,
@@ -206,7 +209,7 @@ export function unknownToken(fence: Fence, option: string): MandateError<'LEADER
   const { message, details } = staleToken(fence)
   return new MandateError(
     'LEADERSHIP_LOST',
-    `${message}, or the guard's ${option} is not that of the backend`,
+    `${message}, or the guard's ${option} differs from the backend's`,
     details,
   )
 }
@@ -223,11 +226,11 @@ export function foreignScope(
   const { scope, election } = fence
   const fix =
     options === undefined
-      ? 'give a backend that moved a tokenBase above all tokens so far, and reset the guard to the new scope'
+      ? 'if the election has moved to another backend, set its tokenBase above all earlier tokens, and reset the guard to the new scope'
       : `give the guard the ${options} of the backend. If it has them, the store has lost its data since this win`
   return new MandateError(
     'CLUSTER_MISMATCH',
-    `election '${election}' is guarded by tokens of '${expected}', this one is of '${scope}', and the two cannot be ` +
+    `election '${election}' is guarded by tokens of '${expected}', but this token has the scope '${scope}', and the two cannot be ` +
       `compared: ${fix}`,
     { expected, actual: scope },
   )

@@ -199,6 +199,6 @@ function warnOfWait({ election }: Fence): void {
 }
 
 function otherBackend(scope: string): MandateError<'CLUSTER_MISMATCH'> {
-  const message = `the token is of '${scope}', and \`elections\` is only for those of postgres(): leave that option out`
+  const message = `the token has the scope '${scope}', but \`elections\` only works with tokens from postgres(): leave that option out`
   return new MandateError('CLUSTER_MISMATCH', message, { expected: 'postgres:', actual: scope })
 }

@@ -140,7 +140,7 @@ async function openPresent(path: string, flags: string) {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error
     const reason = 'the file is missing'
-    const message = `${path} is missing, and lines of the ledger with it; restore it from a copy`
+    const message = `${path} is missing, so the ledger has lost lines; restore it from a copy`
     throw new MandateError('DATA_CORRUPT', message, { file: path, offset: 0, reason }, { cause: error })
   }
 }

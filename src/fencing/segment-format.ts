@@ -89,7 +89,7 @@ export function damageIn(bytes: Buffer, segment: Segment | undefined): Damage | 
   if (whole !== undefined)
     return { offset, reason: `${what} is broken, and line ${whole} behind it is whole` }
   const isComplete = rest.includes(NEWLINE) || hasOtherEnd(rest)
-  if (isComplete && !hasHole(bytes, offset)) return { offset, reason: `${what} is complete, and broken` }
+  if (isComplete && !hasHole(bytes, offset)) return { offset, reason: `${what} is complete but corrupt` }
   return undefined
 }
 

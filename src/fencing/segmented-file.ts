@@ -172,7 +172,11 @@ class Writer implements SegmentWriter {
     }
     if (this.#waiting >= WAITING_MAX) {
       const details = { limit: 'waiting appends', value: this.#waiting + 1, max: WAITING_MAX }
-      throw new MandateError('LIMIT_EXCEEDED', `${WAITING_MAX} appends wait already: await them`, details)
+      throw new MandateError(
+        'LIMIT_EXCEEDED',
+        `${WAITING_MAX} appends are already pending: await them`,
+        details,
+      )
     }
     this.#waiting++
     const turn = this.#last.then(() => this.#append(text))

@@ -76,7 +76,7 @@ export function wentBack(
 ): MandateError<'PROTOCOL_ERROR'> {
   const reason = `${what} went back from ${from} to ${to}: the store was rebuilt, or restored from a backup`
   const fix =
-    'guards refuse tokens below those they have seen, and observers that ran before know no leader. ' +
+    'guards refuse tokens below those they have seen, and observers that were already running see no leader. ' +
     `Set tokenBase to at least ${from + tokenBase} in every process, or to the highest number that another one reports`
   return new MandateError('PROTOCOL_ERROR', `${reason}; ${fix}`, { reason })
 }

@@ -67,10 +67,10 @@ test('keeps the content of a file that it replaces, also when it runs again', as
 test('wrong arguments end with the matching exit code, and print no object', async () => {
   writeFileSync(join(stage.folder, 'taken'), '')
   const refused: readonly (readonly [number, RegExp, readonly string[]])[] = [
-    [64, /names Kubernetes objects/, ['Billing']],
+    [64, /used for Kubernetes objects/, ['Billing']],
     [64, /missing required argument/, []],
     [78, /--replicas/, ['billing', '--replicas', 'many']],
-    [78, /--out: nothing can be written/, ['billing', '--out', 'taken/deploy']],
+    [78, /--out: cannot write/, ['billing', '--out', 'taken/deploy']],
   ]
   for (const [code, message, args] of refused) {
     const got = await stage.finish(['manifests', ...args])

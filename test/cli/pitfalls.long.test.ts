@@ -50,10 +50,12 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     expect(status.stderr).not.toContain('no effect')
   })
 
-  test('the variable of `mandate key`, which protects no connection', async ({ stage }) => {
+  test('the variable of `mandate key`, which does not protect connections', async ({ stage }) => {
     const env = { MANDATE_BACKEND: 'memory://', MANDATE_SECRET_FILE: 'secret' }
-    expect((await stage.finish(['leader', 'job'], env)).stderr).toContain('protects no connection')
-    expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain('protects no connection')
+    expect((await stage.finish(['leader', 'job'], env)).stderr).toContain('does not protect connections')
+    expect((await stage.finish(['key', 'observer'], env)).stderr).not.toContain(
+      'does not protect connections',
+    )
   })
 
   test('the variable of a flag that has none', async ({ stage }) => {

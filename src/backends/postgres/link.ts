@@ -151,14 +151,14 @@ function causeAndFix(stage: ProbeStage, refusal: string | undefined): readonly [
   if (stage === 'sent')
     return [
       'notifications from other connections do not arrive, as behind PgBouncer in transaction mode',
-      'Give the address of the server itself, or of a pooler in session mode',
+      'Use the address of the server itself, or of a pooler in session mode',
     ]
   if (stage === 'sending')
     return [
       `a test notification could not be sent (${refusal ?? 'commits hang, or a pool is full'})`,
-      'Start this process again when that is over',
+      'Restart this process once that is resolved',
     ]
   const cause = 'no second connection was free to test notifications'
   const why = refusal ? ` (${refusal})` : ', as with a slow network, a busy pool or a pool of one connection'
-  return [cause + why, 'Start this process again when two can be opened']
+  return [cause + why, 'Restart this process once it can open two connections']
 }

@@ -69,7 +69,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     )
   }
   if (/CROSSSLOT/.test(message))
-    return wrong('a client whose keyPrefix has no braces: they decide where keys are', error)
+    return wrong('a client whose keyPrefix has no braces: they decide which node holds a key', error)
   if (isRedisError(message, 'redirected'))
     return wrong(
       'a client for Redis Cluster, such as `new Cluster(…)` of ioredis: this server is a node of one. The CLI loads it from a module: see "Redis Cluster" in docs/backends/redis.md',
@@ -98,7 +98,7 @@ const MEANINGS: Readonly<Record<string, Problem>> = {
   READONLY: {
     kind: 'read-only',
     reason:
-      'this server is a replica, and only its master grants: connect to the master, or with the help of Sentinel',
+      'this server is a replica, and only its master can grant leases: connect to the master, directly or through Sentinel',
   },
   OOM: { kind: 'store-full', reason: "the memory of Redis is full, so nobody can win: raise 'maxmemory'" },
   "unknown command 'eval'": { kind: 'server-error', reason: SENTINEL },

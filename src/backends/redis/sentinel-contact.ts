@@ -5,9 +5,9 @@ import { MandateError, messageOf } from '../../errors.ts'
 import { isRedisError } from './failures.ts'
 
 const FORBIDDEN =
-  'a sentinel refuses SUBSCRIBE, so a failover may go unnoticed, and two may lead. Give its user +subscribe &+switch-master &+promoted-slave'
+  'a sentinel refuses SUBSCRIBE, so a failover may go unnoticed and two candidates may lead. Give its user +subscribe &+switch-master &+promoted-slave'
 const UNAUTHORIZED =
-  'a sentinel rejects the credentials, so it reports no failover. Start this process with the new password'
+  'a sentinel rejects the credentials, so it reports no failover. Restart this process with the new password'
 
 /** Sentinels tell each other of a failover every two seconds. After this time, every connected sentinel knows of it. */
 const SPREAD_MS = 10_000

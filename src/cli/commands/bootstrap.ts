@@ -77,7 +77,7 @@ export async function found(
   const expect = founder === undefined ? 1 : foundersNeeded(founder.replica)
   if (founder === undefined || replicas.length < expect)
     return not(
-      `${replicas.length} of ${expect} replicas run: start the others, or start all with a lower number. Then run \`mandate bootstrap\` if they wait for it`,
+      `${replicas.length} of ${expect} replicas run: start the others, or restart all with a lower \`expect\`. If they still form no cluster, run \`mandate bootstrap\` again`,
     )
   await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
   // A new cluster starts only after the leases of any earlier cluster have expired.

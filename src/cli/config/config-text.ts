@@ -102,6 +102,6 @@ function lineAt(text: string, index: number): number {
 function problemOf(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException
   if (code === 'ENOENT') return 'there is no such file'
-  if (code === 'EACCES') return 'it may not be read by this user'
+  if (code === 'EACCES') return 'this user has no permission to read it'
   return readable(error).trim()
 }

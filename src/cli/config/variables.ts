@@ -99,6 +99,6 @@ export function quotedVariables(env: Environment, settings: readonly string[]): 
 export function unusedSecretFile(env: Environment): readonly string[] {
   if ((env['MANDATE_SECRET_FILE'] ?? '') === '') return []
   return [
-    'the environment variable MANDATE_SECRET_FILE protects no connection: only secret-file=PATH in the URL of the backend does',
+    "the environment variable MANDATE_SECRET_FILE does not protect connections: add secret-file=PATH to the backend's URL",
   ]
 }

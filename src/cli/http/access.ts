@@ -33,7 +33,7 @@ export function httpAccess(
   const operator = check(httpOperatorTokenFile, {})
   if (operator !== undefined && reader === undefined)
     warn(
-      'reading needs a token too, and only that of the operator is set: give programs one with --http-token-file',
+      "reading needs a token too, but only the operator's is set: give programs their own with --http-token-file",
     )
   if (reader !== undefined && reader.firstDigest === operator?.firstDigest)
     warn('readers and operators have the same token, so every reader may change leaders: give each its own')

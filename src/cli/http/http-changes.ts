@@ -116,7 +116,7 @@ function commandOf(name: OperatorCommand['command'], query: URLSearchParams): Op
   const [election, wanted, token] = ['election', 'to', 'if-token'].map((key) => query.get(key) ?? '')
   if (!election) return `specify the election, such as POST ${example}`
   if (name === 'transfer' && !wanted) return `specify the next leader, such as POST ${example}`
-  if (name === 'resign' && wanted) return 'resign names no successor: use /v1/transfer'
+  if (name === 'resign' && wanted) return 'resign does not take a successor: use /v1/transfer'
   const misspelt = [...query.keys()].find((key) => key !== 'if-token' && nearestName(key, ['if-token']))
   if (misspelt !== undefined) return `there is no query parameter '${misspelt}': did you mean 'if-token'?`
   const ifToken = query.has('if-token') ? parseToken(token ?? '') : null

@@ -135,7 +135,7 @@ function refusal(
     return problem(command, 403, message)
   }
   if (isChange && operator?.(request.headers.authorization) !== true)
-    return problem(command, 403, 'this token may only read: send that of --http-operator-token-file')
+    return problem(command, 403, 'this token may only read: send the one from --http-operator-token-file')
   const { 'content-type': type = '', 'content-length': length = '0' } = request.headers
   if (isChange && type.includes('x-www-form-urlencoded') && Number(length) > '{}'.length)
     return problem(command, 400, 'a form is not read: put its fields in the query string')

@@ -58,8 +58,9 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
     case 'vacant':
       return `nobody leads '${election}'`
     case 'changed':
-      if (from === null) return `not asked, because token ${ifToken} does not lead: ${present(result)}`
-      return `not asked, because ${before} had ended: ${present(result)}`
+      if (from === null)
+        return `no request was sent, because token ${ifToken} does not lead: ${present(result)}`
+      return `the request had no effect, because the leadership of ${before} had ended: ${present(result)}`
     case 'no-such-candidate':
       if (waiting?.some((id) => id === wanted) === true)
         return `'${wanted}' was waiting in '${election}', but was not found, so ${before} still leads; check that it runs and reaches the leader`
@@ -74,7 +75,7 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
         return `${before} received the request, but has not stopped within ${waited}; it resigns as soon as it has`
       return (
         `${before} did not answer within ${waited}, and was not seen to end. ` +
-        'A request that is still on its way ends no other leadership than this one'
+        'If the request arrives later, it can only end this leadership'
       )
     }
     default:
@@ -94,5 +95,5 @@ function present({ from, to, waiting }: HandOver): string {
 
 function waiters(waiting: readonly string[] | null): string {
   if (waiting === null) return 'the id must be that of a waiting candidate'
-  return waiting.length === 0 ? 'nobody else waits' : `these wait: ${waiting.join(', ')}`
+  return waiting.length === 0 ? 'nobody else waits' : `waiting candidates: ${waiting.join(', ')}`
 }

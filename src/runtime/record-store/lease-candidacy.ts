@@ -96,7 +96,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       found = await this.#read()
       // The session repeats the release after a pause.
       if (found.version === expected)
-        throw new Error('the write met a conflict, but the record has not changed')
+        throw new Error('the write reported a conflict, but the record has not changed')
     }
   }
 

@@ -162,6 +162,6 @@ function wrongAnswer(method: string, expected: string): MandateError<'INVALID_OP
  * Candidates take over a record whose version stops changing, so a store that reuses a version would allow two leaders.
  */
 function unchanged(name: string): MandateError<'PROTOCOL_ERROR'> {
-  const reason = `the write of '${name}' gave the version that was there before`
+  const reason = `the write of '${name}' returned the previous version`
   return new MandateError('PROTOCOL_ERROR', `${reason}: each write needs a new one`, { reason })
 }

@@ -191,7 +191,7 @@ export class ManagedSession implements Session {
     const now = this.#options.env.clock.monotonicMs()
     if (now - (this.#lateSince ??= now) < UNPROVEN_LEASES * grantedMs) return
     const error = new Error(
-      `answers take longer than the lease of ${grantedMs} ms, so this candidate gives its wins back: use a longer lease`,
+      `answers take longer than the lease of ${grantedMs} ms, so this candidate releases the elections that it wins: use a longer lease`,
     )
     this.#host.report('renewal', error)
     this.#abandon(error)

@@ -225,7 +225,7 @@ describe('the guard of PostgreSQL', () => {
       JSON.stringify(fenceOf({ token: 7n, tokenScope: 's', electionName: 'billing' })),
     )
     await write(a, travelled as FenceJson, 'a')
-    await expect(write(a, fence(6n), 'b')).rejects.toThrow(/token 7 was here/)
+    await expect(write(a, fence(6n), 'b')).rejects.toThrow(/already seen token 7/)
   })
 
   it('lets transactions of one leader run together', async () => {
@@ -304,7 +304,9 @@ describe('the guard of PostgreSQL', () => {
 
   it('accepts tokens up to the largest bigint of PostgreSQL', async () => {
     await write(a, fence(2n ** 63n - 1n), 'a')
-    await expect(write(a, fence(2n ** 63n - 2n), 'b')).rejects.toThrow(/token 9223372036854775807 was here/)
+    await expect(write(a, fence(2n ** 63n - 2n), 'b')).rejects.toThrow(
+      /already seen token 9223372036854775807/,
+    )
     expect(() => postgresGuard({ table: 'x; DROP TABLE y' })).toThrow(/lower-case name/)
   })
 })

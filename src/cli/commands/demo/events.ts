@@ -144,7 +144,7 @@ export class EventLog extends EventEmitter<{ event: [Recorded] }> {
     }
     const latest = this.all.filter(({ event }) => event !== 'wrote').slice(-8)
     const lines = latest.map((event) => `\n    ${JSON.stringify(event)}`)
-    const message = `within ${WAIT_MAX_MS} ms this was expected: ${expected}. The latest events:${lines.join('')}`
+    const message = `timed out after ${WAIT_MAX_MS} ms while waiting until ${expected}. The latest events:${lines.join('')}`
     throw new MandateError('TIMEOUT', message, { afterMs: WAIT_MAX_MS })
   }
 }

@@ -27,7 +27,7 @@ export async function freePorts(count: number): Promise<number[]> {
       if (server !== undefined) held.push(server)
     }
     if (held.length < count) {
-      const message = `no ${count} free ports were found on 127.0.0.1 between ${lowest} and ${below}`
+      const message = `fewer than ${count} ports are free on 127.0.0.1 between ${lowest} and ${below}`
       throw new MandateError('ADDRESS_IN_USE', message, { address: `127.0.0.1:${lowest}-${below}` })
     }
     return held.map(portOf)

@@ -92,7 +92,7 @@ export class Scenario {
     try {
       for (let tries = 1; outcome === undefined && tries <= TRIES; tries++) {
         outcome = await act()
-        if (outcome === undefined) onNote('the lease ran out, because this machine is busy; once more')
+        if (outcome === undefined) onNote('the lease ran out, because this machine is busy; trying again')
       }
     } catch (error) {
       this.#log.stop.throwIfAborted()
@@ -187,7 +187,7 @@ export class Scenario {
   }
 
   #successorOf({ id }: Leader): Promise<Recorded<'leads'>> {
-    return this.#log.next('leads', `another peer than ${id} leads`, (event) => event.id !== id)
+    return this.#log.next('leads', `a peer other than ${id} leads`, (event) => event.id !== id)
   }
 
   #lossOf(id: string, token: string): Promise<Recorded<'lost'>> {
@@ -214,7 +214,7 @@ export class Scenario {
       }
       await sleep(30, undefined, { signal: stop })
     }
-    const message = `within ${SETTLE_MAX_MS} ms no peer led while all others waited`
+    const message = `the peers did not settle on one leader within ${SETTLE_MAX_MS} ms`
     throw new MandateError('TIMEOUT', message, { afterMs: SETTLE_MAX_MS })
   }
 

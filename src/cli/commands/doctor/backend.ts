@@ -58,7 +58,7 @@ export async function elects(
     if (hasStatus(backend) && isMandateError(error, 'LIMIT_EXCEEDED') && error.details.limit === 'leaseMs')
       return bad(
         'backend',
-        `the lease has ${leaseMs} ms, and this cluster grants clients at most ${error.details.max}`,
+        `the lease is ${leaseMs} ms, but this cluster grants clients at most ${error.details.max}`,
         LONG_LEASE_FIX,
       )
     return failed('backend', reasonOf(error, limitMs, servers))

@@ -51,7 +51,7 @@ function checkDates(file: string, text: string, kind: CertificateList, soonMs: n
   const damage = damageIn(text)
   if (damage !== undefined) return bad(name, `${file}: ${damage}`, 'repair or remove that certificate')
   const validity = validityOf(text, kind)
-  if (validity === undefined) return bad(name, `${file} holds none`, 'use a PEM file')
+  if (validity === undefined) return bad(name, `${file} contains no certificate`, 'use a PEM file')
   const { fromMs, untilMs } = validity
   const day = (ms: number): string => new Date(ms).toISOString().slice(0, 10)
   if (fromMs > Date.now())

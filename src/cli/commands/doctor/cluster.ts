@@ -75,5 +75,5 @@ function versions(peers: readonly PeerReport[]): Check {
   const others = peers.filter((peer) => peer.version !== null && peer.version !== version)
   if (others.length === 0) return good('versions', `${version} here and on every peer that answers`)
   const found = `${version} here, ${others.map((peer) => `${peer.version} on ${peer.id}`).join(', ')}`
-  return bad('versions', found, 'finish the upgrade: some features wait for the last peer')
+  return bad('versions', found, 'finish the upgrade: some features stay off until every peer is upgraded')
 }

@@ -68,7 +68,7 @@ export function drained(env: Environment): Check {
   } catch (error) {
     const fix = isMandateError(error)
       ? 'set MANDATE_DRAIN_FOLDER to an absolute path, here and for every candidate'
-      : 'let this user, and that of every candidate, enter the folders above that one'
+      : 'let this user, and that of every candidate, access the parent directories of the drain folder'
     return failed('drain', error, fix)
   }
   return bad('drain', 'this machine is drained, so its candidates wait', 'when you are done: mandate undrain')

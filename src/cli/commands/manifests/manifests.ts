@@ -130,7 +130,7 @@ async function writeAll(folder: string, files: readonly ManifestFile[]): Promise
     for (const { file, text } of files) await replace(join(folder, file), text)
   } catch (cause) {
     const reason = cause instanceof Error ? cause.message : String(cause)
-    const message = `--out: nothing can be written to '${folder}': ${reason}`
+    const message = `--out: cannot write to '${folder}': ${reason}`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'out', value: folder }, { cause })
   }
 }

@@ -37,7 +37,7 @@ const nameMax = 50
 /** @throws INVALID_NAME */
 export function checkedName(name: string): string {
   if (name.length <= nameMax && LABEL.test(name)) return name
-  const reason = `names Kubernetes objects: at most ${nameMax} lowercase letters, digits and '-', beginning with a letter`
+  const reason = `is used for Kubernetes objects, so it must be at most ${nameMax} lowercase letters, digits and '-', beginning with a letter`
   throw new MandateError('INVALID_NAME', `the election's name ${JSON.stringify(name)} ${reason}`, {
     name,
     reason,

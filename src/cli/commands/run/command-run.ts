@@ -318,7 +318,11 @@ export class CommandRun {
     const isLost = this.#stopping?.for === 'loss' && this.#exit?.byItself !== true
     const exit = this.#isShutdown ? this.#exit : undefined
     if (isLost) return { is: 'lost', reason: this.#lossReason ?? 'expired', exit }
-    const unseen = { exitCode: exitCode.internal, why: 'the command ended unseen', byItself: false }
+    const unseen = {
+      exitCode: exitCode.internal,
+      why: 'the command ended without an exit status',
+      byItself: false,
+    }
     return this.#exit ?? { is: 'ended', ...unseen }
   }
 

@@ -14,7 +14,9 @@ export function lostQuotes(words: readonly string[]): readonly string[] {
   return words.some(
     (word, place) => /^[^|&;<>"'].*\s/s.test(word) && /^-[\w-]+$/.test(words[place - 1] ?? ''),
   )
-    ? ['with --shell a word with spaces becomes several: leave --shell out, or quote the whole command']
+    ? [
+        'with --shell, an argument that contains spaces is split into several: leave --shell out, or quote the whole command',
+      ]
     : []
 }
 
@@ -38,6 +40,6 @@ function changedTexts({ args, env }: CommandLine): readonly string[] {
     ...Object.entries(env).flatMap(([name, value]) => (isChanged(value) ? [`the variable ${name}`] : [])),
   ].map(
     (what) =>
-      `${what} is not UTF-8, so the command gets other bytes: put the value into a script, and run that`,
+      `${what} is not UTF-8, so the command receives it altered: put the value into a script, and run that`,
   )
 }

@@ -43,9 +43,7 @@ export function moduleWarnings(
   const warnings: string[] = []
   const lease = formatDuration(leaseMs)
   if (!isLeaseChosen && timing.leaseMs > leaseMs)
-    warnings.push(
-      `the lease is ${lease}, and not the ${formatDuration(timing.leaseMs)} of the module: set --lease`,
-    )
+    warnings.push(`the lease is ${lease}, not the module's ${formatDuration(timing.leaseMs)}: set --lease`)
   const graceMaxMs = Math.floor(LEFT_IN_A_STORE * leaseMs - marginMs)
   if (graceMs > graceMaxMs && graceMaxMs > 0)
     warnings.push(

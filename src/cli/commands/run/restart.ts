@@ -58,6 +58,6 @@ export class ShortLeaderships {
     const isShort = ledMs < leaseMs && [TOO_LITTLE_LEFT, NOT_RENEWED].includes(reason)
     this.#inARow = isShort ? this.#inARow + 1 : 0
     if (this.#inARow !== SHORT_IN_A_ROW) return undefined
-    return `${SHORT_IN_A_ROW} leaderships in a row had no room for the grace period: the backend grants a shorter lease than was asked for, or renews it slowly. Choose a shorter --grace, or a longer --lease`
+    return `${SHORT_IN_A_ROW} leaderships in a row were too short for the grace period: the backend grants a shorter lease than was asked for, or renews it slowly. Choose a shorter --grace, or a longer --lease`
   }
 }

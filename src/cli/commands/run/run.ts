@@ -37,7 +37,7 @@ const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at the same time. There is no fencing ' +
   'token (MANDATE_TOKEN is not set). Use it only for work that may be done twice'
 const shortWaitWarning =
-  'wait is not longer than the lease, so this process cannot replace a dead leader: it must see nothing renewed for that long. To run or skip, use --wait 0s'
+  'wait is not longer than the lease, so this process cannot replace a dead leader, which requires watching a whole lease pass without a renewal. To run or skip, use --wait 0s'
 const leavingVoterWarning =
   'with wait this peer exits if it is not elected, and the leader stops its command when too few peers are left: ' +
   'for a cron job, let `mandate peer` vote, and run this as a client'

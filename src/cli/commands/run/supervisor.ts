@@ -161,7 +161,7 @@ export class Supervisor {
     }
     const { token, rank } = leadership
     const mark =
-      rank === undefined ? `token ${token}` : `rank ${rank.epoch}.${rank.slot}, which guards nothing`
+      rank === undefined ? `token ${token}` : `rank ${rank.epoch}.${rank.slot}, which is not a fencing token`
     log.event({ event: 'elected', token, msg: `elected, ${mark}` })
     this.#informed = undefined
     this.#leads = true

@@ -57,7 +57,7 @@ async function startService(
 ): Promise<Service> {
   const { validFor } = resolved
   if (validFor.value === 0) {
-    const message = `valid-for is 0 (${validFor.source}): nobody could act upon an answer. Write at least 100ms.`
+    const message = `valid-for is 0 (${validFor.source}): every response would expire immediately. Write at least 100ms.`
     throw new MandateError('INVALID_OPTIONS', message, { option: 'valid-for', value: 0 })
   }
   const description = requireBackend(resolved)
