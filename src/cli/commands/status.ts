@@ -34,7 +34,7 @@ import { print, printJson, tell } from '../terminal/streams.ts'
 import { kindOf } from '../../errors.ts'
 import { statusSettings } from '../operator/settings.ts'
 
-/** Between two looks of `--wait`. */
+/** The delay between two polls of `--wait`. */
 const pauseMs = 250
 
 export async function status(given: CommandContext): Promise<number> {
@@ -54,7 +54,7 @@ export async function status(given: CommandContext): Promise<number> {
     const jobs = findings.jobs.length === 0 ? undefined : findings.jobs
     if (wantsJson(context)) printJson('status', version, { ...report, jobs, problems })
     else print(statusText(findings, problems, paletteFor(1, process.env)))
-    // The table shows the reasons of single peers in its column PROBLEM.
+    // The table already shows each peer's reason in its PROBLEM column.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
     if (noQuorum !== undefined && !isShown) tell(noQuorum)
@@ -80,17 +80,17 @@ export async function status(given: CommandContext): Promise<number> {
   }
 }
 
-/** Candidates that wait on a drained machine are in no queue, so the report does not show them. */
+/** Candidates on a drained machine are in no queue, so the report would not show that they are waiting. */
 function tellIfDrained({ env }: CommandContext): void {
   try {
     if (isMachineDrained(drainFolder(env)))
       tell('this machine is drained, so its candidates wait for `mandate undrain`')
   } catch {
-    // `mandate doctor` says why nobody can look.
+    // `mandate doctor` explains why the drain marker cannot be read.
   }
 }
 
-/** `--wait` has an optional value, and here it is not the setting of `run`. */
+/** This command's `--wait` has an optional value, and is not the same setting as that of `run`. */
 function readSettings(given: CommandContext): {
   readonly context: CommandContext
   readonly waitMs: number | undefined
@@ -102,13 +102,13 @@ function readSettings(given: CommandContext): {
 }
 
 interface Found {
-  /** Some elections did not fit the answer of a peer. */
+  /** Whether some elections did not fit into a peer's response. */
   readonly isCut?: boolean
   readonly report: StatusReport
   /** The elections that have a memo, as far as the backend lists them. */
   readonly memos: readonly string[]
   readonly noQuorum?: string | undefined
-  /** What keeps the next peer from being restarted. */
+  /** The reasons why the next peer should not be restarted yet. */
   readonly missing: readonly string[]
 }
 
@@ -193,7 +193,7 @@ async function listed(
   }
 }
 
-/** Whether it accepts an observer, which is the cheapest request. */
+/** Checks that the store responds by opening an observer, which is the cheapest request. */
 async function answers(backend: Backend<Guarantee>, type: string, servers: string): Promise<Answer> {
   try {
     const share = await backend.shareObserver({ signal: AbortSignal.timeout(answerLimitOf(backend)) })
@@ -202,7 +202,8 @@ async function answers(backend: Backend<Guarantee>, type: string, servers: strin
     return { problem: silence(error, answerLimitOf(backend), servers) }
   }
   if (type !== 'custom' && type !== 'kubernetes') return {}
-  // A record store accepts an observer without a login. To refuse only this election is an answer, too.
+  // A record store opens an observer without logging in, so read an election too. A refusal of only that election still
+  // counts as a response.
   const { problem } = await plainElection(backend, TEST_ELECTION, servers).catch((error: unknown): Answer => {
     if (isMandateError(error, 'UNAUTHORIZED')) throw error
     return {}

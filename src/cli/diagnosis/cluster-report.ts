@@ -18,12 +18,12 @@ export interface PeerReport {
   readonly term: string | null
   readonly appliedIndex: string | null
   readonly version: string | null
-  /** Why it did not answer, why another peer has no connection to it, or what is wrong with its list or its log. */
+  /** Why the peer did not answer, why another peer cannot reach it, or what is wrong with its peer list or its log. */
   readonly problem: string | null
   readonly logBytes: number | null
-  /** A Raft leader refuses new candidates if its log is larger. Null: the log has no limit. */
+  /** A Raft leader refuses new candidates if its log is larger than this. Null if the log has no limit. */
   readonly logBytesMax: number | null
-  /** How long its latest write to the log took. Null: there was none yet, or it did not answer. */
+  /** How long the peer's latest log write took. Null if there has been none, or if the peer did not answer. */
   readonly lastWriteMs: number | null
 }
 
@@ -34,7 +34,7 @@ export interface StatusReport {
     readonly guarantee: 'linearizable' | 'advisory'
     readonly tokenSource: string
     readonly reachable: boolean
-    /** Why it cannot be reached. In a cluster, each peer has its own problem instead. */
+    /** Why the backend is unreachable. In a cluster, each peer has its own `problem` instead. */
     readonly problem: string | null
     readonly problemKind?: FailureKind | undefined
   }
@@ -44,17 +44,17 @@ export interface StatusReport {
     readonly term: string
     readonly quorum: { readonly size: number; readonly reachable: number; readonly ok: boolean }
     readonly peers: readonly PeerReport[]
-    /** Why no further peer should be stopped, one line for each peer. Empty: every peer can be spared. */
+    /** Why no further peer should be stopped, with one line per peer. Empty if any peer can be spared. */
     readonly missing: readonly string[]
-    /** Clusters with this name, if there are several, each with the replicas that founded it. The newest is the first. */
+    /** If several clusters have this name, the replicas that bootstrapped each of them, newest cluster first. */
     readonly rivals: readonly (readonly string[])[]
   }
   readonly elections: readonly ElectionReport[]
 }
 
 /**
- * The view of the leader with the highest term, or else of the peer that has applied most. A former leader may not know
- * yet that it was replaced.
+ * Returns the status of the leader with the highest term, or else of the peer that has applied the most. The term
+ * matters because a former leader may not know yet that it was replaced.
  */
 export function bestView({ answers }: ClusterView): PeerStatus | undefined {
   const ranked = answers.toSorted(
@@ -81,7 +81,7 @@ export function reportOf(
   const best = bestView(view)
   const { guarantee, tokenSource } = backend.capabilities
   const isAdvisory = guarantee === 'advisory'
-  // Without a quorum each part of a split network has a leader, and one peer can say which.
+  // An advisory cluster needs no quorum: each partition has its own leader, and a single peer can say who that is.
   const ok = isAdvisory ? best !== undefined : best?.quorum === true
   const size = isAdvisory ? 1 : majoritySize(votersOf(backend, best).length)
   return {
@@ -108,12 +108,12 @@ export function reportOf(
   }
 }
 
-/** A peer that was let in has no log yet, and knows no members. */
+/** A newly admitted peer has no log yet, so it knows no members. */
 function membersOf(best: PeerStatus | undefined): PeerStatus['members'] {
   return best?.members?.voters.length === 0 ? undefined : best?.members
 }
 
-/** Without those that were removed from the cluster. */
+/** Lists the peers, except for those that were removed from the cluster. */
 function peersOf(
   backend: EmbeddedBackend<Guarantee>,
   best: PeerStatus | undefined,
@@ -124,28 +124,28 @@ function peersOf(
   )
 }
 
-/** Of Raft they change (`mandate members`). */
+/** Raft's voters can change with `mandate members`, while the other engines use the fixed list. */
 function votersOf(backend: EmbeddedBackend<Guarantee>, best: PeerStatus | undefined): readonly string[] {
   return membersOf(best)?.voters ?? Object.keys(backend.peers)
 }
 
 /**
- * How many peers take part. A peer that answers may have no connection to the others, which the view of a peer with a
- * quorum shows.
+ * Counts the peers that take part in the cluster. A peer that answers may still be cut off from the others, which shows
+ * in the status of a peer that has a quorum.
  */
 function countOfParts({ answers }: ClusterView, best: PeerStatus | undefined): number {
   const isShutOut = (id: string): boolean =>
     best?.peers.some((peer) => peer.id === id && !peer.reachable && peer.problem !== null) === true
   const voters = membersOf(best)?.voters
-  // With a wrong address one peer answers for two.
+  // If an address is wrong, one peer may answer twice.
   const ids = new Set(answers.filter((answer) => cutOff(answer, best) === undefined).map(({ peer }) => peer))
   return [...ids].filter((peer) => !isShutOut(peer) && voters?.includes(peer) !== false).length
 }
 
-/** Longer than the heartbeats of all presets. */
+/** Longer than the heartbeat interval of every preset. */
 const SILENT_MS = 3000
 
-/** The problem of a peer that answers this process, and does not reach the others. */
+/** Describes the problem of a peer that answers this process but cannot reach the other peers. */
 function cutOff(answer: PeerStatus | undefined, best: PeerStatus | undefined): string | undefined {
   if (answer?.quorum !== false || best?.quorum !== true) return undefined
   const link = answer.peers.find(({ id }) => id === best.peer)
@@ -179,7 +179,7 @@ function missingPeers(
   ]
 }
 
-/** Until a change of the voters is committed, the cluster needs a majority of the old voters, too. */
+/** Until a membership change is committed, the cluster also needs a majority of the old voters. */
 function unfinishedChange(best: PeerStatus | undefined): readonly string[] {
   const members = membersOf(best)
   if (members === undefined || best?.quorum !== true) return []
@@ -192,7 +192,7 @@ function unfinishedChange(best: PeerStatus | undefined): readonly string[] {
     .map((id) => `${id} is being removed, and still votes`)
 }
 
-/** For engines without a leader of the cluster, terms and a log. */
+/** For engines that have no cluster leader, terms or log. */
 const withoutRoles = { role: 'unknown', term: null, appliedIndex: null } as const
 
 function peerReport(
@@ -231,7 +231,7 @@ function peerReport(
 /** Peers without a limit send this number. */
 const isEndless = ({ logBytesMax }: PeerStatus): boolean => logBytesMax === Number.MAX_SAFE_INTEGER
 
-/** Why a cluster with a quorum refuses new candidates, and what to do. Undefined: it accepts them. */
+/** Explains why a cluster with a quorum refuses new candidates, or returns undefined if it accepts them. */
 export function refusalOfCandidates({ cluster }: StatusReport): string | undefined {
   const leader = cluster?.peers.find(({ id }) => id === cluster.leader)
   const { logBytes = null, logBytesMax = null } = leader ?? {}
@@ -242,7 +242,7 @@ export function refusalOfCandidates({ cluster }: StatusReport): string | undefin
   )
 }
 
-/** Two clusters with one name may both have a leader. Undefined: there is one cluster. */
+/** Warns if several clusters have the same name, because each of them may have a leader. */
 export function rivalryIn({ cluster }: Pick<StatusReport, 'cluster'>): string | undefined {
   const [newest, ...others] = cluster?.rivals ?? []
   if (newest === undefined || others.length === 0) return undefined
@@ -253,7 +253,7 @@ export function rivalryIn({ cluster }: Pick<StatusReport, 'cluster'>): string | 
   )
 }
 
-/** A warning before the log is full, because then new candidates are refused. */
+/** Warns before the log is full, because new candidates are refused from then on. */
 function fullLog(peer: PeerStatus | undefined): string | null {
   if (peer === undefined || peer.logBytes < 0.8 * peer.logBytesMax) return null
   return peer.logBytes <= peer.logBytesMax

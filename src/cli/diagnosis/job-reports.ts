@@ -98,7 +98,7 @@ export function runningTimeOf(record: JobRecord, nowMs: number): number | null {
   return durationOf(record.outcome === 'running' ? { ...record, endedAt: nowMs } : record)
 }
 
-/** Most elections have no jobs, and their users were never granted access to the records. */
+/** A refusal is ignored, because most elections have no jobs, and their users may have no access to job records. */
 function ignoreRefusal(error: unknown): undefined {
   if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
   throw error

@@ -1,4 +1,4 @@
-/** The Grafana dashboard and the alert rules in deploy/ against what the commands answer at `/metrics`. */
+/** Checks the Grafana dashboard and the alert rules in deploy/ against the metrics that the commands serve. */
 import { readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'

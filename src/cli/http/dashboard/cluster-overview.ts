@@ -16,7 +16,7 @@ export class ClusterOverview {
   #jobNames: readonly string[] = []
   #jobs: StoreWatch<readonly JobReport[]> | undefined
 
-  /** Call it for each answer of the peers. */
+  /** Call this with each new status of the peers. */
   update(backend: EmbeddedBackend<Guarantee>, view: ClusterView): void {
     const report = reportOf(backend, view, undefined, Date.now())
     this.#report = report

@@ -21,19 +21,19 @@ export interface Overview {
     readonly waiting: readonly string[]
     /** Undefined if the backend does not tell. */
     readonly lease?: Pick<ElectionReport, 'exclusivity' | 'heldMs' | 'expiresInMs'> | undefined
-    /** It is only listed: this process takes no requests of operators for it. */
+    /** The election is only listed, and this process accepts no operator requests for it. */
     readonly isForeign?: boolean
   })[]
-  /** Null: the backend has no peers, or they have not answered yet. */
+  /** Null if the backend has no peers, or if they have not answered yet. */
   readonly cluster: StatusReport['cluster']
   readonly jobs?: readonly JobReport[]
   /** The spread of the election's name, for backends that do not list its parts in `elections`. */
   readonly spreads?: readonly SpreadReport[]
-  /** Those of the last hour, the latest first. */
+  /** The leaderships of the last hour, latest first. */
   readonly leaderships: readonly ObservedLeadership[]
 }
 
-/** Reasons, as `/livez` and `/readyz` give them. Undefined: it is healthy. */
+/** The problems that `/livez` and `/readyz` report. Undefined means healthy. */
 export interface Probes {
   readonly live: string | undefined
   readonly ready: string | undefined

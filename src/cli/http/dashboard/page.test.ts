@@ -91,7 +91,7 @@ test('a leadership ends when another candidate leads', () => {
   expect(history.leaderships(4000 + 3_600_000)).toHaveLength(1)
 })
 
-test('a leadership ends when its leader becomes unknown, and goes on if the same leader is found', () => {
+test('a leadership ends when its leader becomes unknown, and continues if the same leader is found', () => {
   const history = new LeaderHistory()
   const unknown: ObservedElection = { name: 'billing', state: 'unknown', leader: null, heldMs: null }
   history.update([ledBy('a', '1')], 1000)
@@ -102,7 +102,7 @@ test('a leadership ends when its leader becomes unknown, and goes on if the same
   expect(history.leaderships(9000)).toMatchObject([{ leader: 'a', fromMs: 1000, toMs: null }])
 })
 
-test('the page is answered only to requests with the token, if there is one', async () => {
+test('if a token is set, the page is served only to requests that carry it', async () => {
   const access = {
     address: { host: '127.0.0.1', port: 0 },
     bearer: (authorization?: string) => authorization === 'Bearer secret',

@@ -17,16 +17,16 @@ const RELOAD_S = 5
 const PICTURED_MAX = 200
 
 const styleHash = createHash('sha256').update(style).digest('base64')
-/** The page asks no other host, and no other page can show it in a frame. */
+/** The page may not contact other hosts or be embedded in another page. */
 const headers = {
   'content-security-policy': `default-src 'none'; script-src 'self'; connect-src 'self'; img-src data:; style-src 'self' 'sha256-${styleHash}'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'`,
   'referrer-policy': 'no-referrer',
 }
 
-// A plain string, because the bundler needs a package for a tagged template with this end tag.
+// This is a plain string, because the bundler would need a helper package for a tagged template with this end tag.
 const script = new Markup('<script type="module" src="ui/live.js"></script>')
 
-/** `operations`: what an operator can do here; null: nothing. */
+/** `operations` says what an operator can do here, and is null if the page is read-only. */
 export function dashboardPage(
   command: string,
   observed: Overview,

@@ -2,7 +2,7 @@
 import { readable } from '../../terminal/error-text.ts'
 
 const REFRESH_MS = 2000
-/** Most names are plain elections. */
+/** An empty result is refreshed less often, because most names are plain elections. */
 const WHILE_EMPTY_MS = 15_000
 /** A store with thousands of records gets this many times the duration of a read to do other things. */
 const REST_FACTOR = 4
