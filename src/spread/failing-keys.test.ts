@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { SETTLE_MS, SpreadWorld, tenants } from '../../test/support/spread-world.ts'
+import { LEASE_MS, SETTLE_MS, SpreadWorld, tenants } from '../../test/support/spread-world.ts'
 import type { TestReplica } from '../../test/support/spread-world.ts'
 import { memory } from '../backends/memory.ts'
 import type { BackgroundFailure } from '../contract/backend.ts'
@@ -68,7 +68,7 @@ describe('a replica on which all keys fail', () => {
   it('steps aside if its attempts fail slowly, as behind a firewall', async () => {
     const [broken, healthy] = await startBroken(() => true, 20_000)
     await untilAside(broken, 100_000)
-    await world.cluster.until(() => healthy.spread.state.ledKeys === 12, 100)
+    await world.cluster.until(() => healthy.spread.state.ledKeys === 12, LEASE_MS + 100)
   })
 
   it('keeps its share once it is repaired', async () => {

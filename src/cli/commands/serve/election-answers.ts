@@ -175,6 +175,10 @@ export class ElectionAnswers {
     const own = [...elections, ...listed].find((each) => each.name === name)
     const waitingIn = (report?: ElectionReport): readonly string[] =>
       report?.waiting.map(({ id }) => id) ?? []
+    // Few stores list their standbys, but this process knows that it is one.
+    const { candidate } = this.#options
+    const waiting =
+      own === undefined && state === 'vacant' && candidate !== null ? [candidate.id] : waitingIn(own)
     const others = listed
       .filter((each) => each !== own)
       .map((each) => ({ ...each, reason: null, waiting: waitingIn(each), lease: each, isForeign: true }))
@@ -184,9 +188,7 @@ export class ElectionAnswers {
       ...stored,
       name: expectsLeader ? name : undefined,
       readFailure: stored.readFailure ?? (state === 'unknown' && !expectsLeader ? reason : null),
-      elections: expectsLeader
-        ? [{ name, state, leader, reason, waiting: waitingIn(own), lease: own }, ...others]
-        : others,
+      elections: expectsLeader ? [{ name, state, leader, reason, waiting, lease: own }, ...others] : others,
       leaderships: this.#history.leaderships(at),
     }
   }
