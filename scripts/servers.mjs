@@ -1,5 +1,6 @@
 // `npm run servers [etcd …] [--json]`: finds the real servers that tests use, on PATH or in .cache/servers, or fetches them
 // there from Debian or conda-forge. Needs no root and installs nothing. Tests use what this left, see test/servers/.
+// `--missing NAME …` only prints which of these are not here.
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { clientGo } from './servers/client-go.mjs'
@@ -69,6 +70,7 @@ export function otherServers() {
 }
 
 function main(args) {
+  if (args[0] === '--missing') return printMissing(args.slice(1))
   const json = args.includes('--json')
   const asked = args.filter((arg) => arg !== '--json')
   const known = kinds.map(({ name }) => name)
@@ -93,6 +95,11 @@ function main(args) {
   }
   if (json) console.log(JSON.stringify(found, null, 2))
   return failed > 0 ? 1 : 0
+}
+
+function printMissing(names) {
+  console.log(names.filter((name) => findServer(name) === undefined).join(' '))
+  return 0
 }
 
 function tell({ name, version, from, programs }) {

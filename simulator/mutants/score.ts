@@ -2,9 +2,9 @@
  * Measures the quality of the checks. It runs the program with each planted bug, and finds out whether its test file
  * fails, and which seed of the simulator detects a violation. A check that cannot fail is a defect.
  */
+import { execFileSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { MandateError } from '../../src/errors.ts'
 import { cloneRoot, readMutants, type Mutant } from './mutant.ts'
 import { Program, type Sight } from './program.ts'
@@ -87,7 +87,7 @@ export async function scoreMutants(options: ScoreOptions = {}): Promise<ScoreRep
   const root = cloneRoot()
   const folder = options.folder ?? join(root, 'mutants')
   const mutants = chosen(readMutants(folder), options.only)
-  await requireServers(root, mutants)
+  requireServers(root, mutants)
   const record = options.record === undefined ? undefined : new ScoreRecord<MutantScore>(root, options.record)
   const plant = async (mutant: Mutant): Promise<MutantScore> => {
     const beganAt = performance.now()
@@ -159,18 +159,14 @@ function controlsOf(
 }
 
 /** Without its server a test fails with or without a bug, which says nothing about the bug. */
-async function requireServers(root: string, mutants: readonly Mutant[]): Promise<void> {
-  const { findServer } = (await import(pathToFileURL(join(root, 'scripts/servers.mjs')).href)) as {
-    findServer(name: string): unknown
-  }
-  const needed = new Set(
-    mutants.flatMap(({ test }) => /^test\/servers\/([^/]+)\//.exec(test ?? '')?.[1] ?? []),
-  )
-  const missing = [...needed].filter((name) => findServer(name) === undefined)
-  if (missing.length === 0) return
+function requireServers(root: string, mutants: readonly Mutant[]): void {
+  const needed = mutants.flatMap(({ test }) => /^test\/servers\/([^/]+)\//.exec(test ?? '')?.[1] ?? [])
+  const args = [join(root, 'scripts/servers.mjs'), '--missing', ...new Set(needed)]
+  const missing = execFileSync(process.execPath, args, { encoding: 'utf8' }).trim()
+  if (missing === '') return
   throw new MandateError(
     'UNSUPPORTED',
-    `The tests of some planted bugs need servers that are not here. Run: npm run servers ${missing.join(' ')}`,
+    `The tests of some planted bugs need servers that are not here. Run: npm run servers ${missing}`,
     { feature: 'simulate --mutants' },
   )
 }
