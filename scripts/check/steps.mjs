@@ -25,6 +25,7 @@ const SLOW = [
   /^test\/playground\/browser\./,
   /^test\/servers\/(consul|etcd|kubernetes|zookeeper)\/faults\./,
   /^test\/servers\/(consul\/(many|server-leaves)|etcd\/(ensemble|full|rebuilt)|zookeeper\/deposed-leader)\./,
+  /^test\/servers\/mongodb\/standalone-conformance\./,
 ]
 
 /** The servers of each store. The tests of a server are in the folder of its name in test/servers/. */
@@ -102,7 +103,7 @@ export const nightlySteps = [
   {
     name: 'slow',
     tests: () => longFiles.filter(isSlow),
-    servers: ['consul', 'etcd', 'kubernetes', 'zookeeper'],
+    servers: ['consul', 'etcd', 'kubernetes', 'mongodb', 'zookeeper'],
     packages: ['chromium', 'default-jdk-headless', 'openssl', 'tmux'],
   },
   {
