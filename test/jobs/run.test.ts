@@ -121,7 +121,8 @@ describe('a replica that stalls', () => {
       replica.resume()
       thawed.resolve()
     }
-    if (request === 'write') memo.write = (name, ...rest) => write(name, ...rest).finally(() => freeze(name))
+    if (request === 'write')
+      memo.write = (name, ...rest) => write(name, ...rest).then((answer) => freeze(name).then(() => answer))
     else memo.read = (name, o) => freeze(name).then(() => read(name, o))
     return { replica, thaw }
   }

@@ -146,13 +146,13 @@ export class InboundPeers<ToPeer> {
       const waits: Problem = { kind: 'peer-not-ready', reason: `peer '${self}' does not vote yet` }
       return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
     }
-    const problem = this.#admit(from, hello, false)
+    const objection = this.#admit(from, hello, false)
     // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
     if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
     if (wasBlank) return unavailableReply(self, membership.problem)
-    if (problem === RESTARTED) return unavailableReply(self, problem)
-    if (problem !== undefined)
-      return { code: 'DUPLICATE_ID', kind: problem.kind, message: problem.reason, details: { id: from } }
+    if (objection === RESTARTED) return unavailableReply(self, objection)
+    if (objection !== undefined)
+      return { code: 'DUPLICATE_ID', kind: objection.kind, message: objection.reason, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
     this.#keepNewest(from, MAX_INBOUND - 1)
     this.#receive(from, lane, connection)
