@@ -25,7 +25,7 @@ const SLOW = [
   /^test\/playground\/browser\./,
   /^test\/servers\/(consul|etcd|kubernetes|zookeeper)\/faults\./,
   /^test\/servers\/(consul\/(many|server-leaves)|etcd\/(ensemble|full|rebuilt)|zookeeper\/deposed-leader)\./,
-  /^test\/servers\/mongodb\/standalone-conformance\./,
+  /^test\/servers\/mongodb\/(router|standalone)-conformance\./,
 ]
 
 /** The servers of each store. The tests of a server are in the folder of its name in test/servers/. */

@@ -1,6 +1,7 @@
-/** A real MongoDB: a standalone server or a replica set. */
+/** A real MongoDB: a standalone server, a replica set or a sharded cluster. */
 import { existsSync, statfsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
+import { dirname, join } from 'node:path'
 import { MongoClient } from 'mongodb'
 import { Ensemble, ServerMember, sitesFor } from './ensemble.ts'
 import { programOf, requiredServer } from './required-server.ts'
@@ -11,16 +12,19 @@ export const urlOf = (address: string): string => `mongodb://${address}/shop?dir
 
 /** About 4 GB. In a container, /dev/shm is too small for the journals. */
 const PAGES_MIN = 1_000_000
-const LIGHTER = ['--wiredTigerCacheSizeGB', '0.25', '--setParameter', 'diagnosticDataCollectionEnabled=false']
+const LIGHTER = ['--setParameter', 'diagnosticDataCollectionEnabled=false']
 
 export class MongoServers extends Ensemble<MongoMember> {
+  /** The server behind a router. */
+  #shard: MongoServers | undefined
+
   static standalone(...flags: readonly string[]): Promise<MongoServers> {
     return MongoServers.#start(1, flags)
   }
 
   /** Resolves when a member accepts writes. */
-  static async replicaSet(count: number): Promise<MongoServers> {
-    const servers = await MongoServers.#start(count, ['--replSet', 'test'])
+  static async replicaSet(count: number, ...flags: readonly string[]): Promise<MongoServers> {
+    const servers = await MongoServers.#start(count, ['--replSet', 'test', ...flags])
     try {
       const members = servers.addresses.map((host, _id) => ({ _id, host }))
       const settings = { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500 }
@@ -33,14 +37,31 @@ export class MongoServers extends Ensemble<MongoMember> {
     }
   }
 
-  static async #start(count: number, flags: readonly string[]): Promise<MongoServers> {
-    const program = programOf(requiredServer('mongodb'), 'mongod')
+  /** A router, in front of one server that is both the config server and the only shard. */
+  static async sharded(): Promise<MongoServers> {
+    const shard = await MongoServers.replicaSet(1, '--configsvr')
+    let router: MongoServers | undefined
+    try {
+      router = await MongoServers.#start(1, ['--configdb', `test/${shard.address}`], 'mongos')
+      router.#shard = shard
+      await router.first.run({ transitionFromDedicatedConfigServer: 1 })
+      return router
+    } catch (error) {
+      await (router ?? shard).close()
+      throw error
+    }
+  }
+
+  static async #start(count: number, flags: readonly string[], file = 'mongod'): Promise<MongoServers> {
+    const program = join(dirname(programOf(requiredServer('mongodb'), 'mongod')), file)
+    const isRouter = file === 'mongos'
     // Each test creates collections, and on a disk their many syncs stall the other tests.
     const parent = existsSync('/dev/shm') && statfsSync('/dev/shm').bavail > PAGES_MIN ? '/dev/shm' : tmpdir()
     const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1, parent })
     const members = sites.map(({ name, home, ports: [port = 0] }) => {
-      const args = ['--dbpath', home, '--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket']
-      const command = { program, args: [...args, ...LIGHTER, ...flags], cwd: home }
+      const args = ['--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket', ...LIGHTER]
+      const storage = isRouter ? [] : ['--dbpath', home, '--wiredTigerCacheSizeGB', '0.25']
+      const command = { program, args: [...args, ...storage, ...flags], cwd: home }
       return new MongoMember(name, port, new ServerProcess(name, command))
     })
     return new MongoServers(members, folder).begin()
@@ -57,8 +78,14 @@ export class MongoServers extends Ensemble<MongoMember> {
 
   /** Kills the primary and starts it again. */
   async restart(): Promise<void> {
+    if (this.#shard !== undefined) return this.#shard.restart()
     await (await this.leader()).restart()
     await this.leader()
+  }
+
+  override async close(): Promise<void> {
+    await super.close()
+    await this.#shard?.close()
   }
 }
 

@@ -4,7 +4,7 @@
  */
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import type { TableEnv } from '../../src/backends/database/define-database.ts'
-import type { Bid, ElectionTable, NamedRow, View } from '../../src/backends/database/election-table.ts'
+import type { Bid, Call, ElectionTable, NamedRow, View } from '../../src/backends/database/election-table.ts'
 import { Notices } from '../../src/backends/database/notices.ts'
 import { MEMO_PREFIX, memoName } from '../../src/backends/database/row-names.ts'
 import type { BackendEnv } from '../../src/contract/backend.ts'
@@ -13,7 +13,7 @@ import { memory } from '../../src/backends/memory.ts'
 const LEASE_MS = 600_000
 /** A token that the server's clock will not reach. */
 const FAR_AHEAD = 8_000_000_000_000_000n
-const call = { signal: new AbortController().signal }
+export const call: Call = { signal: new AbortController().signal }
 
 export function tableEnv(env: BackendEnv = memory().env): TableEnv {
   const notices = new Notices(env.clock)
@@ -35,7 +35,8 @@ export async function sessionIn(
   const row = async (name = 'job'): Promise<NamedRow | undefined> =>
     (await view([name])).rows.find((each) => each.name === name)
   const bid = async (token: bigint, above = token): Promise<NamedRow> => {
-    await renew(await expiry(), [{ name: 'job', token, above, metadata: '{}', exclusivity: 'time' }])
+    const bids = [{ name: 'job', token, above, metadata: '{}', exclusivity: 'time' } as const]
+    await (table.bid?.(session, bids, call) ?? renew(await expiry(), bids))
     return (await row())!
   }
   await table.join({ ...session, leaseMs, forMs }, call)
@@ -109,10 +110,12 @@ export function playTableRules<Server extends { close(): Promise<void> }>(
 
     it('is purged only after it has been expired for its lease', async () => {
       const { table, a } = await scene()
-      await table.purge((await a.expiry()) + LEASE_MS * 500, call)
-      expect((await a.view()).own).not.toBeNull()
-      await table.purge((await a.expiry()) + LEASE_MS * 2000, call)
-      expect((await a.view()).own).toBeNull()
+      const expiry = await a.expiry()
+      const isPurged = async (afterLeases: number): Promise<boolean> => {
+        const listed = await table.purge(expiry + afterLeases * LEASE_MS * 1000, call)
+        return listed?.some(({ holder }) => holder === 'a') ?? (await a.view()).own === null
+      }
+      expect([await isPurged(0.5), await isPurged(2)]).toEqual([false, true])
     })
 
     it('with the longest lease is shown to the others', async () => {
@@ -156,7 +159,7 @@ export function playTableRules<Server extends { close(): Promise<void> }>(
     it('frees neither a later win nor the election of another session', async () => {
       const { a, b } = await scene()
       const { token } = await a.bid(0n)
-      expect([await a.free(token - 1n), await b.free(token)]).toEqual([[], []])
+      expect([await a.free(0n), await a.free(token - 1n), await b.free(token)]).toEqual([[], [], []])
       expect(await a.row()).toMatchObject({ token, session: 'a-1' })
     })
 

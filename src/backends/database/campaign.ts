@@ -8,7 +8,7 @@ import { otherExclusivity } from '../embedded/refusals.ts'
 import type { Bid, NamedRow, Release, SessionIdentity } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 import { RowReader } from './row-reader.ts'
-import { StandbyRow } from './standbys.ts'
+import { hasStandby, StandbyRow } from './standbys.ts'
 
 /** The part of its session that a campaign needs. */
 export interface CampaignSession extends SessionIdentity {
@@ -34,6 +34,9 @@ export class Campaign {
   readonly #session: CampaignSession
   /** The token of the win. */
   #token: bigint | undefined
+  #wonAtMs = 0
+  /** Until then, a vacancy is left to the standbys, if there are any. */
+  #yieldUntilMs = -Infinity
   /** A bid that may have won, or may still win. */
   #openBid: Bid | undefined
   #lastLeader: { readonly token: bigint; readonly seenAtMs: number } | undefined
@@ -47,13 +50,15 @@ export class Campaign {
     this.claim = claim
   }
 
-  get token(): bigint | undefined {
-    return this.#token
+  /** For how long it has held the election. Undefined if it does not. */
+  get ledMs(): number | undefined {
+    return this.#token === undefined ? undefined : this.#host.env.clock.monotonicMs() - this.#wonAtMs
   }
 
   /** Most doubts are waited out after the win, so that a process with constant doubts still comes to lead. */
-  async acquire(): Promise<bigint> {
+  async acquire(yieldUntilMs: number): Promise<bigint> {
     const { env, history } = this.#host
+    this.#yieldUntilMs = yieldUntilMs
     const token = await this.#win()
     const waitMs = history.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
     if (waitMs > 0) await this.#waitOutDoubt(waitMs)
@@ -175,6 +180,7 @@ export class Campaign {
       if (exclusivity !== this.claim.exclusivity && this.#host.aliveForMs(row) > 0)
         throw otherExclusivity(this.claim, exclusivity)
       this.#vacancy = undefined
+      this.#yieldUntilMs = -Infinity
       return this.#standBy(reader, row, leftMs)
     }
     if (this.#vacancy?.token !== token) this.#vacancy = { token, sinceMs: env.clock.monotonicMs(), bids: 0 }
@@ -182,6 +188,9 @@ export class Campaign {
     const vacantMs = env.clock.monotonicMs() - vacancy.sinceMs
     const reservedMs = this.#reservedMs(row, vacantMs)
     if (reservedMs > 0) return this.#standBy(reader, row, reservedMs)
+    const yieldMs = this.#yieldUntilMs - env.clock.monotonicMs()
+    if (yieldMs > 0 && (await hasStandby(this.#host, this.claim, this.#session)))
+      return this.#standBy(reader, row, yieldMs)
     if (lease !== null) await this.#host.evict(row)
     if (vacancy.bids++ === 0) return token
     if (vacantMs > this.#session.leaseMs && vacancy.bids > 3 && !vacancy.isReported) {
@@ -212,6 +221,7 @@ export class Campaign {
 
   #won({ name, token }: NamedRow): bigint {
     this.#hold(token, undefined)
+    this.#wonAtMs = this.#host.env.clock.monotonicMs()
     // The work should not wait while this request is built and sent.
     if (this.#standby !== undefined) this.#host.env.clock.afterPoll(() => this.#stopWaiting())
     this.#unlisten = this.#host.notices.listen(name, ({ by, freed }) => {

@@ -32,7 +32,8 @@ export function pgOptions(url: string): { connectionString: string; ssl?: Socket
 /** For `createConnection()` of `mysql2`. */
 export function mysqlOptions(url: string): { uri: string; ssl?: SocketTls & { verifyIdentity: boolean } } {
   const tls = tlsOf(parsed(url))
-  const uri = tls.rest.reveal()
+  // A compressed statement is written asynchronously, which is too late for a release at exit.
+  const uri = tls.rest.without((key) => key === 'compress').reveal()
   const ssl = socketTls(tls)
   if (ssl === undefined) return { uri }
   const verifyIdentity = tls.mode !== 'encrypt' && ssl.checkServerIdentity === undefined
@@ -60,7 +61,12 @@ export function redisOptions(url: string): { address: string; options: object } 
 export function mongodbOptions(url: string): { address: string; options: SocketTls & { tls?: boolean } } {
   const keys = parsed(url).keys()
   const tls = tlsOf(parsed(url))
-  const address = tls.rest.without((key) => key === 'lease' || key === 'prefix').reveal()
+  // Connecting would wait for a server that suits the read preference, although only the primary is used.
+  const isReadPreference = (key: string): boolean =>
+    /^(readPreference(Tags)?|maxStalenessSeconds)$/i.test(key)
+  const address = tls.rest
+    .without((key) => key === 'lease' || key === 'prefix' || isReadPreference(key))
+    .reveal()
   const secure = socketTls(tls)
   if (secure !== undefined) return { address, options: { ...secure, tls: true } }
   // With `mongodb+srv`, TLS is on by default.

@@ -109,6 +109,32 @@ describe('requests', () => {
   })
 })
 
+describe('a leader that resigns and campaigns again where standbys poll', () => {
+  it('leaves the election to a standby', async () => {
+    const { clock, start, within } = scene({ hasNotices: false })
+    const elections = ['a', 'b'].map((id) => start(id, 30_000).election('job'))
+    let leadership = await within(50, elections[0]!.campaign())
+    let next = elections[1]!.campaign()
+    for (let turn = 0; turn < 4; turn++) {
+      await clock.advanceAsync(5000)
+      await within(50, leadership.resign())
+      const again = elections[turn % 2]!.campaign()
+      leadership = await within(3100, next)
+      next = again
+    }
+    expect(elections.map(({ isLeader }) => isLeader)).toEqual([true, false])
+  })
+
+  it('leads again without waiting for a poll if nobody else waits', async () => {
+    const { clock, start, within } = scene({ hasNotices: false })
+    const election = start('a', 30_000).election('job')
+    const leadership = await within(50, election.campaign())
+    await clock.advanceAsync(5000)
+    await within(50, leadership.resign())
+    expect((await within(150, election.campaign())).isValid()).toBe(true)
+  })
+})
+
 describe('a release', () => {
   it.each(['promote', 'restore'] as const)('is repeated if the server has lost it (%s)', async (loss) => {
     const { clock, server, start, within, lead } = scene()

@@ -42,6 +42,12 @@ export interface SessionRow {
   readonly leaseMs: number
 }
 
+/** A session with its candidate id. */
+export interface HeldSession {
+  readonly holder: string
+  readonly lease: SessionRow
+}
+
 export interface RowVersion {
   readonly name: string
   /** Grows with each win and each release. 0n also stands for a row that does not exist. */
@@ -77,7 +83,7 @@ export interface Bid extends RowVersion {
   readonly isBlocked?: boolean
 }
 
-/** Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. Durable. */
+/** Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. It never stays. Durable. */
 export interface RenewalRequest {
   readonly fromUs: number
   readonly forMs: number
@@ -107,6 +113,11 @@ export interface View {
   readonly nowUs: number
   /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
   readonly identity: string | null
+  /**
+   * For a store that keeps its identity through a failover: names the machine whose clock gave `nowUs`. Null behind
+   * routers, where each request may get its time from another clock, so that a renewal must not depend on it.
+   */
+  readonly clockId?: string | null | undefined
   /** The longest lease of the sessions that were alive within their last lease. It is 0 if there are none. */
   readonly longest: LongestLease
   /** The session row of the request's candidate id, which may have another `id`. */
@@ -163,6 +174,11 @@ export interface ElectionTable {
   join(session: NewSession, o: Call): Promise<void>
   /** Renews, bids and reads, in this order. It need not be atomic. Undefined: the store is missing. */
   sync(request: SyncRequest, o: Call): Promise<View | undefined>
+  /**
+   * For a table that can send several requests at a time. It gets its bids here instead of in `sync`, and renewals pass
+   * all other writes.
+   */
+  bid?(session: SessionIdentity, bids: readonly Bid[], o: Call): Promise<void>
   /** Deletes a session, perhaps of another process. Announces each of its elections as `TOKEN SESSION NAME`. */
   leave(session: EndingSession, o: Call): Promise<void>
   /** Writes `leave` to the open connection before it returns, because the process is exiting. */
@@ -186,8 +202,11 @@ export interface ElectionTable {
   remove(rows: readonly RowVersion[], o: Call): Promise<void>
   /** Reads about `BATCH_MAX` rows. Unless it is asked for memos by their prefix, it may leave out those of `swap`. A missing store has none. */
   list(request: PageRequest, o: Call): Promise<Page>
-  /** Deletes up to `BATCH_MAX` sessions that had been expired for their own lease at `beforeUs`. */
-  purge(beforeUs: number, o: Call): Promise<void>
+  /**
+   * Deletes up to `BATCH_MAX` sessions that had been expired for their own lease at `beforeUs`. A table that may have a
+   * `clockId` resolves with them instead, and leaves the decision to the driver.
+   */
+  purge(beforeUs: number, o: Call): Promise<readonly HeldSession[] | void>
   /** Token mode: lets others notice the death of this session's process, if they can. */
   prove?(session: string, o: Call): Promise<void>
   close(): Promise<void>

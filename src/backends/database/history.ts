@@ -102,6 +102,7 @@ export class History {
     const isNewNote = text !== this.#noteText
     // The store may have forgotten a session that the previous answer still showed.
     this.#longest = longer(longer(this.#lease, view.longest), last?.longest)
+    this.serverClock.sawSource(view.clockId)
     this.#view = view
     this.#noteText = text
     if (this.#isSuspected) this.lostWrites(Infinity, 'replaced')

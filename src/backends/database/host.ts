@@ -37,6 +37,8 @@ export class DatabaseHost implements Database {
   readonly pollMs: number
   readonly closed = new AbortController()
   readonly queue: RequestQueue
+  /** For the requests that show a session its own row, which must not overtake each other. It may be `queue`. */
+  readonly sessionQueue: RequestQueue
   readonly swaps: Batch<Swap, Set<string>>
   readonly puts: Batch<RowContent, void>
   readonly removals: Batch<RowVersion, void>
@@ -57,6 +59,8 @@ export class DatabaseHost implements Database {
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
     this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal, table.batchMax)
+    this.sessionQueue =
+      table.bid === undefined ? this.queue : new RequestQueue(env.clock, requestMs, this.closed.signal)
     this.swaps = new Batch(this.queue, async (swaps, call) => new Set(await table.swap(swaps, call)))
     this.puts = new Batch(this.queue, (rows, call) => table.put(rows, call))
     this.removals = new Batch(this.queue, (rows, call) => table.remove(rows, call))

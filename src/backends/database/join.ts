@@ -60,7 +60,7 @@ export async function join(
 
 /** Reads the session's row, and decides whether a newcomer can believe the store. */
 async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable): Promise<View> {
-  const { history, table, queue } = host
+  const { history, table, sessionQueue } = host
   let isAdopted = false
   const read = async (call: Call): Promise<View | undefined> => {
     const { view } = await host.sync({ session, names: [HISTORY_NOTE] }, call)
@@ -72,7 +72,7 @@ async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable
     return view
   }
   for (; ; isAdopted = true) {
-    const view = await queue.run(read, o)
+    const view = await sessionQueue.run(read, o)
     if (view !== undefined) return view
   }
 }

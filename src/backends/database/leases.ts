@@ -36,14 +36,16 @@ export class Leases {
 
   /**
    * The time until the session expires, or until it has gone unrenewed for `leases` of its leases. The second limit
-   * replaces a dead leader even if the server's clock was set back.
+   * replaces a dead leader even if the server's clock was set back. An expiry that another clock may have written
+   * counts only after the lease of that renewal has certainly passed.
    */
   leftMs(row: SessionRow, leases = 1): number {
     const nowMs = this.#clock.monotonicMs()
     const known = this.#sightings.get(row.id)
     const sinceMs = known?.row.expiresAtUs === row.expiresAtUs ? known.sinceMs : nowMs
     const expiresAtMs = this.#serverClock.latestMs(row.expiresAtUs, row.leaseMs)
-    return Math.min(expiresAtMs, sinceMs + leases * row.leaseMs) - nowMs
+    const certainAtMs = Math.min(sinceMs, this.#serverClock.sameSinceMs) + row.leaseMs
+    return Math.min(Math.max(expiresAtMs, certainAtMs), sinceMs + leases * row.leaseMs) - nowMs
   }
 
   #forgetOld(): void {

@@ -27,9 +27,17 @@ export class Notices {
   readonly #readers = new Map<string, Set<(notice: Notice) => void>>()
   /** True if the notices of other processes arrive. Otherwise elections are read at short intervals. */
   arrive = false
+  /** Called when a reader begins to wait. A table whose notices are costly may ask for them only then. */
+  onAwaited: (() => void) | undefined
+  readonly #waiting = new Set<unknown>()
 
   constructor(clock: Clock) {
     this.#clock = clock
+  }
+
+  /** True while a reader that has waited for a change is open. A leader only listens, which does not count. */
+  get areAwaited(): boolean {
+    return this.#waiting.size > 0
   }
 
   /**
@@ -69,6 +77,7 @@ export class Notices {
     const close = (): void => {
       signal.removeEventListener('abort', close)
       unlisten()
+      this.#waiting.delete(wake)
       wake(GAP)
     }
     const unlisten = this.listen(election, wake)
@@ -76,6 +85,8 @@ export class Notices {
     return {
       next: async (ms) => {
         if (newest === undefined && !signal.aborted) {
+          this.#waiting.add(wake)
+          this.onAwaited?.()
           const woken = new Promise<void>((onWake) => (resolve = onWake))
           const timer = this.#clock.setTimer(ms, () => resolve?.())
           await woken

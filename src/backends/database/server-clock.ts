@@ -1,4 +1,5 @@
 import type { Clock } from '../../seams/clock.ts'
+import type { View } from './election-table.ts'
 
 /** No session lives longer without a renewal. */
 const REMEMBERED_MS = 3 * 3_600_000
@@ -18,9 +19,24 @@ export class ServerClock {
   readonly #clock: Clock
   /** Ascending by offset and by time, so the first entry within a window is the lowest. */
   #offsets: Offset[] = []
+  #clockId: View['clockId']
+  #sameSinceMs = -Infinity
 
   constructor(clock: Clock) {
     this.#clock = clock
+  }
+
+  /** Every time that was written after this `clock.monotonicMs()` has come from the clock that the server has now. */
+  get sameSinceMs(): number {
+    return this.#sameSinceMs
+  }
+
+  /** Call it with each answer to a session. */
+  sawSource(clockId: View['clockId']): void {
+    if (clockId === this.#clockId) return
+    this.#clockId = clockId
+    this.#sameSinceMs =
+      clockId === undefined ? -Infinity : clockId === null ? Infinity : this.#clock.monotonicMs()
   }
 
   /** Call it with the server's time in each answer. */

@@ -54,8 +54,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly #exchanges: Batch<Exchange, Snapshot>
   readonly #releases: Batch<Release, Set<string>>
   readonly #campaigns = new Map<string, Campaign>()
-  /** By election: the end of the pause after its release, in `clock.monotonicMs()`. */
-  readonly #yieldUntilMs = new Map<string, number>()
+  /** By election: when this session released it, and for how long standbys that poll go first. */
+  readonly #yields = new Map<string, { readonly atMs: number; readonly forPollsMs: number }>()
   readonly #askedToResign = new WeakSet<Campaign>()
   readonly #unlisten: () => void
   /** The check of all elections after the doubt with this `History.version`. */
@@ -102,10 +102,11 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const { clock } = this.#host.env
     const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#host, this, claim)
     this.#campaigns.set(claim.election, campaign)
-    const yieldMs = (this.#yieldUntilMs.get(claim.election) ?? -Infinity) - clock.monotonicMs()
+    const { atMs = -Infinity, forPollsMs = 0 } = this.#yields.get(claim.election) ?? {}
+    const yieldMs = atMs + YIELD_MS - clock.monotonicMs()
     if (yieldMs > 0) await pause(clock, yieldMs, claim.signal)
     if (claim.exclusivity === 'token') await settledOrAborted(this.#prove(), claim.signal)
-    return campaign.acquire()
+    return campaign.acquire(atMs + YIELD_MS + forPollsMs)
   }
 
   async release(
@@ -115,12 +116,13 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const { env, notices, pollMs } = this.#host
     const campaign = this.#campaigns.get(claim.election)
     if (campaign === undefined) return 'released'
-    const hasLed = campaign.token !== undefined
+    const { ledMs } = campaign
     const isReleased = await campaign.release(o.successor ?? null)
     const nowMs = env.clock.monotonicMs()
-    // An operator wants another leader, so standbys that have to poll get the time for it.
-    const extraMs = this.#askedToResign.has(campaign) && !notices.arrive ? pollMs : 0
-    if (hasLed) this.#yieldUntilMs.set(claim.election, nowMs + YIELD_MS + extraMs)
+    // Standbys that poll need time to notice. A process that takes short turns does not wait for them, unless asked to.
+    const pollsMs = this.#askedToResign.has(campaign) ? pollMs : Math.min(pollMs, (ledMs ?? 0) - YIELD_MS)
+    if (ledMs !== undefined)
+      this.#yields.set(claim.election, { atMs: nowMs, forPollsMs: notices.arrive ? 0 : pollsMs })
     this.#campaigns.delete(claim.election)
     this.#leftovers.released()
     this.#sweeper.released(nowMs)
@@ -156,9 +158,9 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   async close(): Promise<void> {
-    const { queue, table } = this.#host
+    const { sessionQueue, table } = this.#host
     this.#stop()
-    await queue.run((call) => table.leave(this.#ending(), call))
+    await sessionQueue.run((call) => table.leave(this.#ending(), call))
     this.#closed()
     // A short-lived process never gets to a renewal.
     await this.#sweeper.sweepIfDue(this.#host, 1)
@@ -180,13 +182,20 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return this.leaseMs * (this.holding.size > 0 ? 1 : STANDBY_LEASES)
   }
 
-  #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
+  async #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
+    const { table, sessionQueue } = this.#host
     const names = exchanges.map(({ name }) => name)
     const bids = exchanges.flatMap(({ bid }) => bid ?? [])
+    if (table.bid === undefined) return this.#sync(names, bids, call)
+    if (bids.length > 0) await table.bid(this, bids, call)
+    return sessionQueue.run((next) => this.#sync(names, [], next), call)
+  }
+
+  #sync(names: readonly string[], bids: readonly Bid[], call: Call): Promise<Snapshot> {
     const isStandby = this.holding.size === 0
-    // After an unanswered bid, a read may find the win. It counts only together with a renewal.
-    const dueShare = isStandby ? RENEW_WITH_READ : 1
-    const isDue = bids.length > 0 || this.#witness.usedShare >= dueShare
+    // A read may find the win of an earlier bid. It counts only together with a renewal.
+    const mayWin = bids.length > 0 || names.some((name) => this.holding.has(this.#campaigns.get(name)!))
+    const isDue = mayWin || this.#witness.usedShare >= (isStandby ? RENEW_WITH_READ : 1)
     return this.#witness.sync({ names, bids, isStandby, forMs: isDue ? this.#lifeMs : undefined }, call)
   }
 
@@ -196,7 +205,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
       this.#witness.sync({ names, bids: [], forMs: this.#lifeMs }, call)
     this.#beat?.cancel()
     const sentAtMs = this.#host.env.clock.monotonicMs()
-    const snapshot = await this.#host.queue
+    const snapshot = await this.#host.sessionQueue
       .run(send, { signal, isRenewal: true })
       .finally(() => this.#scheduleBeat(sentAtMs))
     // Without an answer the operator keeps asking.
@@ -248,8 +257,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
 
   #tidy(): void {
     const nowMs = this.#host.env.clock.monotonicMs()
-    for (const [election, untilMs] of this.#yieldUntilMs)
-      if (untilMs <= nowMs) this.#yieldUntilMs.delete(election)
+    for (const [election, { atMs }] of this.#yields)
+      if (atMs + YIELD_MS + POLL_MAX_MS <= nowMs) this.#yields.delete(election)
     void this.#leftovers.freeIfDue()
     void this.#sweeper.sweepIfDue(this.#host)
   }

@@ -2,7 +2,7 @@
 import type { Cancellable } from '../../contract/backend.ts'
 import type { RowContent, SessionIdentity } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
-import { standbyName } from './row-names.ts'
+import { standbyName, standbyPrefix } from './row-names.ts'
 
 export async function isWaiting(
   host: DatabaseHost,
@@ -10,6 +10,17 @@ export async function isWaiting(
   { signal }: Cancellable,
 ): Promise<boolean> {
   return host.aliveForMs(await host.read(standbyName(election, candidateId), signal)) > 0
+}
+
+/** Whether another session waits for this election. It reads one page, which may miss a standby in a large Redis. */
+export async function hasStandby(
+  host: DatabaseHost,
+  { election, signal }: Cancellable & { readonly election: string },
+  { id }: SessionIdentity,
+): Promise<boolean> {
+  const namePrefix = standbyPrefix(election)
+  const { rows } = await host.page({ namePrefix }, signal)
+  return rows.some(({ name, lease }) => name.startsWith(namePrefix) && lease !== null && lease.id !== id)
 }
 
 export class StandbyRow {

@@ -1,5 +1,6 @@
-import type { NamedRow } from './election-table.ts'
+import type { HeldSession, NamedRow } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
+import { STANDBY_LEASES } from './leases.ts'
 import { isElection, isPermanent, TOKEN_FLOOR } from './row-names.ts'
 
 /** A vacant row stays for this many leases, because it makes a bid fail that was delayed on its way. */
@@ -14,6 +15,8 @@ export class Sweeper {
   #sweptAtMs = -Infinity
   #releasedAtMs = -Infinity
   #cursor: string | undefined
+  /** Some sessions look dead, but have not been watched for long enough. */
+  #isWatching = false
 
   released(nowMs: number): void {
     this.#releasedAtMs = nowMs
@@ -24,7 +27,9 @@ export class Sweeper {
     const { leaseMs } = host.timing
     const nowMs = host.env.clock.monotonicMs()
     const isBusy =
-      this.#cursor !== undefined || this.#sweptAtMs < this.#releasedAtMs + (KEPT_LEASES + 1) * leaseMs
+      this.#isWatching ||
+      this.#cursor !== undefined ||
+      this.#sweptAtMs < this.#releasedAtMs + (KEPT_LEASES + 1) * leaseMs
     if (nowMs - this.#sweptAtMs < (isBusy ? BUSY_LEASES : IDLE_LEASES) * leaseMs) return
     this.#sweptAtMs = nowMs
     await this.#sweep(host, pages).catch(() => undefined)
@@ -34,7 +39,8 @@ export class Sweeper {
     const { queue, table, history, timing } = host
     const keptMs = KEPT_LEASES * timing.leaseMs
     const beforeUs = (): number => history.serverClock.earliestUs(keptMs) - keptMs * 1000
-    await queue.run((call) => table.purge(beforeUs(), call))
+    const expired = await queue.run((call) => table.purge(beforeUs(), call))
+    this.#isWatching = !(await evictAll(host, expired ?? []))
     for (let page = 0; page < pages; page++) {
       // A token is the time of the last win or release.
       const vacantBelow = BigInt(Math.floor(beforeUs()))
@@ -47,6 +53,14 @@ export class Sweeper {
       if (next === undefined) return
     }
   }
+}
+
+/** False if some of the sessions may still be alive. */
+async function evictAll(host: DatabaseHost, sessions: readonly HeldSession[]): Promise<boolean> {
+  for (const { lease } of sessions) host.leases.saw(lease)
+  const dead = sessions.filter(({ lease }) => host.leases.leftMs(lease, STANDBY_LEASES) <= 0)
+  for (const session of dead) await host.evict(session)
+  return dead.length === sessions.length
 }
 
 /**

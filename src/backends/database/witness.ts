@@ -88,7 +88,7 @@ export class Witness {
       // A table may have repeated this renewal itself, after a conflict.
       const open = this.#unanswered
       this.#unanswered = earlier
-      if (view === undefined || !this.#examine(view, open)) {
+      if (view === undefined || !this.#examine(view, open, forMs)) {
         if (view === undefined) history.lostWrites(Infinity, 'empty')
         this.#ended()
         break
@@ -106,9 +106,11 @@ export class Witness {
   }
 
   /** Passes on any reason for a doubt. `open` may have taken effect. False if the session has ended. */
-  #examine(view: View, open: Sent | undefined): boolean {
+  #examine(view: View, open: Sent | undefined, askedMs = Infinity): boolean {
     const { env, history } = this.#host
-    const { own, nowUs, scope } = view
+    const { own, scope } = view
+    // The clock of a router ends no session.
+    const nowUs = view.clockId === null ? -Infinity : view.nowUs
     const nowMs = env.clock.monotonicMs()
     const isSameScope = scope === this.#view.scope
     const lastSeenAtMs = this.#seenAtMs
@@ -118,9 +120,9 @@ export class Witness {
     const hasGap = this.#unanswered !== undefined || nowMs - this.#written.sentAtMs > 2 * this.beatMs
     if (view.identity === null && hasGap) history.unwatched()
     if (own?.id !== this.#session.id) {
-      // Others delete a session only after it has expired. An unanswered bid may have cut its life to one lease.
+      // Others delete a session only after it has expired. A bid may have cut its life to one lease.
       const { sentAtMs, forMs, expiresAtUs } = this.#written
-      const lifeMs = this.#unanswered?.forMs ?? forMs
+      const lifeMs = Math.min(askedMs, this.#unanswered?.forMs ?? forMs)
       if (nowMs - sentAtMs < lifeMs && nowUs < expiresAtUs) history.lostWrites(lastSeenAtMs)
       else history.away()
       return false

@@ -1,4 +1,7 @@
-/** Turns one change stream into the notices of all elections. While there is no stream, the driver polls. */
+/**
+ * Turns one change stream into the notices of all elections. While there is no stream, the driver polls. Each stream
+ * makes the primary read the whole oplog, so it is open only while this process waits for another leader.
+ */
 import type { ChangeStream, Collection } from 'mongodb'
 import type { TableEnv } from '../database/define-database.ts'
 import { isElection, isPermanent, isStandby } from '../database/row-names.ts'
@@ -12,6 +15,8 @@ const WRITES = [
 const AFTER_REFUSAL_MS = 60_000
 /** A stream that ends wakes the readers, whose requests would open the next one without a pause. */
 const AFTER_OPENING_MS = 1000
+/** An unused stream stays open for this long, because the turns of a job follow each other closely. */
+const LINGER_MS = 2000
 
 export class Changes {
   readonly #elections: Collection<RowDocument>
@@ -19,6 +24,7 @@ export class Changes {
   readonly #awaitMs: number
   #stream: ChangeStream<RowDocument> | undefined
   #retryAtMs = -Infinity
+  #awaitedAtMs = -Infinity
   #isClosed = false
 
   /** `awaitMs` is how long the server may hold back an empty answer. */
@@ -28,9 +34,16 @@ export class Changes {
     this.#options = options
   }
 
-  /** Opens a stream, unless one is open or was refused recently. */
-  ensure(): void {
-    const nowMs = this.#options.env.clock.monotonicMs()
+  /** Closes a stream that is no longer needed. Opens one that is, unless it was refused recently. */
+  adjust(): void {
+    const { env, notices } = this.#options
+    const nowMs = env.clock.monotonicMs()
+    if (!notices.areAwaited) {
+      if (notices.arrive && nowMs - this.#awaitedAtMs > LINGER_MS)
+        this.#stream?.close().catch(() => undefined)
+      return
+    }
+    this.#awaitedAtMs = nowMs
     if (this.#isClosed || this.#stream !== undefined || nowMs < this.#retryAtMs) return
     this.#retryAtMs = nowMs + AFTER_REFUSAL_MS
     this.#stream = this.#elections.watch(WRITES, {

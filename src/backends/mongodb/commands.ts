@@ -3,13 +3,14 @@
  * retry from the application's client, so every read and write is one that a majority has confirmed.
  */
 import type { Db } from 'mongodb'
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 import type { TableEnv } from '../database/define-database.ts'
 import { BATCH_MAX, type Call } from '../database/election-table.ts'
 import { Link } from '../database/link.ts'
 import { Changes } from './changes.ts'
 import type { MongodbDatabase } from './clients.ts'
-import { connect } from './connect.ts'
+import { connect, type Connection } from './connect.ts'
+import { isReplicated, isRouter, originOf, type Hello, type Origin } from './deployment.ts'
 import type { RowDocument } from './documents.ts'
 import { errorOf, failureOf, isDuplicateKey, unlessExisting, type WriteError } from './failures.ts'
 
@@ -38,14 +39,11 @@ interface CursorReply<T> {
   readonly cursor: { readonly firstBatch: readonly T[] }
 }
 
-interface Hello {
-  readonly msg?: string
-  readonly electionId?: { toHexString(): string }
-  readonly topologyVersion?: { readonly processId: { toHexString(): string } }
+interface CollectionInfo {
+  readonly info?: { readonly uuid?: { readonly buffer: Uint8Array } }
 }
 
-interface Open {
-  readonly db: Db
+interface Open extends Pick<Connection, 'use'> {
   readonly changes: Changes | undefined
   close(): Promise<void>
 }
@@ -68,23 +66,39 @@ export class Commands {
   readonly #link: Link<Open>
   /** The server gets this limit too, or requests that nobody waits for would fill the pool. */
   readonly #timeoutMs: number
+  readonly #watched: string
+  /** The newest answer. */
+  #hello: Hello | undefined
+  #mayListCollections = true
 
   /** Changes to the collection `watched` become notices. */
   constructor(database: MongodbDatabase, watched: string, o: TableEnv) {
     this.#options = o
+    this.#watched = watched
+    o.notices.onAwaited = () => this.#adjustChanges()
     this.#timeoutMs = Math.round(Math.min(Math.max(TIMEOUT_MIN_MS, o.connectMs), TIMEOUT_MAX_MS))
-    this.#link = new Link({ ...o, clock: o.env.clock, open: (call) => this.#open(database, watched, call) })
+    this.#link = new Link({ ...o, clock: o.env.clock, open: (call) => this.#open(database, call) })
   }
 
   databaseName(o: Call): Promise<string> {
     return this.#use(o, (db) => Promise.resolve(db.databaseName))
   }
 
-  /** The primary's process and term. A router knows neither, so a sharded cluster has no identity. */
-  async identity(o: Call): Promise<string | null> {
-    const { msg, topologyVersion, electionId } = await this.#run<Hello>({ hello: 1 }, o)
-    if (msg === 'isdbgrid' || topologyVersion === undefined) return null
-    return `${topologyVersion.processId.toHexString()}.${electionId?.toHexString() ?? ''}`
+  get isBehindRouter(): boolean {
+    return this.#hello !== undefined && isRouter(this.#hello)
+  }
+
+  /** The identity of the watched collection's history, and the source of the time. */
+  async origin(o: Call): Promise<Origin> {
+    const asksUuid = this.#hello !== undefined && isReplicated(this.#hello)
+    const [hello, uuid] = await Promise.all([this.#askHello(o), asksUuid ? this.#uuid(o) : undefined])
+    if (!isReplicated(hello)) return originOf(hello, undefined)
+    return originOf(hello, asksUuid ? uuid : await this.#uuid(o))
+  }
+
+  /** Finds out what kind of server this is, which observers need to know too. */
+  async greet(o: Call): Promise<void> {
+    if (this.#hello === undefined) await this.#askHello(o)
   }
 
   async hasCollection(name: string, o: Call): Promise<boolean> {
@@ -131,6 +145,30 @@ export class Commands {
     return this.#link.close()
   }
 
+  async #askHello(o: Call): Promise<Hello> {
+    return (this.#hello = await this.#run<Hello>({ hello: 1 }, o))
+  }
+
+  /** Undefined if the collection is missing, or if a custom role may not list it. */
+  async #uuid(o: Call): Promise<string | undefined> {
+    if (!this.#mayListCollections) return undefined
+    try {
+      const command = { listCollections: 1, filter: { name: this.#watched } }
+      const [found] = (await this.#run<CursorReply<CollectionInfo>>(command, o)).cursor.firstBatch
+      const bytes = found?.info?.uuid?.buffer
+      return bytes && Buffer.from(bytes).toString('hex')
+    } catch (error) {
+      if (!isMandateError(error, 'FORBIDDEN')) throw error
+      this.#mayListCollections = false
+      return undefined
+    }
+  }
+
+  /** A router holds events back for about a second, so polling is no slower there. */
+  #adjustChanges(): void {
+    if (this.#hello !== undefined && !isRouter(this.#hello)) this.#link.current?.changes?.adjust()
+  }
+
   async #write(command: object, o: Call): Promise<WriteReply> {
     const writeConcern = { w: 'majority', wtimeout: this.#timeoutMs }
     const reply = await this.#run<WriteReply>({ ...command, writeConcern }, o)
@@ -152,10 +190,10 @@ export class Commands {
     signal.throwIfAborted()
     let abandonClient: (() => void) | undefined
     try {
-      return await this.#link.run(signal, async ({ db, changes }, abandon) => {
+      return await this.#link.run(signal, async ({ use }, abandon) => {
         abandonClient = abandon
-        const reply = await send(db)
-        changes?.ensure()
+        const reply = await use(send)
+        this.#adjustChanges()
         return reply
       })
     } catch (error) {
@@ -163,17 +201,18 @@ export class Commands {
       const kind = failure instanceof MandateError ? failure.kind : undefined
       // A new client asks for the URL again, which may have another password or address by now.
       if (kind === 'credentials' || kind === 'unreachable') abandonClient?.()
-      if (kind === 'read-only') this.#options.suspect()
+      const mayLoseWrites = this.#hello !== undefined && !isReplicated(this.#hello)
+      if (kind === 'read-only' && mayLoseWrites) this.#options.suspect()
       throw failure
     }
   }
 
-  async #open(database: MongodbDatabase, watched: string, { signal }: Call): Promise<Open> {
+  async #open(database: MongodbDatabase, { signal }: Call): Promise<Open> {
     const connection = await connect(database, { signal, timeoutMs: this.#timeoutMs })
-    const { db, hasSpareConnection } = connection
-    const elections = db.collection<RowDocument>(watched, { ...SETTINGS, readConcern: MAJORITY })
+    const { db, use, hasSpareConnection } = connection
+    const elections = db.collection<RowDocument>(this.#watched, { ...SETTINGS, readConcern: MAJORITY })
     const awaitMs = Math.round(this.#timeoutMs / 2)
     const changes = hasSpareConnection ? new Changes(elections, awaitMs, this.#options) : undefined
-    return { db, changes, close: () => connection.close(changes) }
+    return { use, changes, close: () => connection.close(changes) }
   }
 }

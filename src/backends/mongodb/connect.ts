@@ -10,6 +10,8 @@ import { hasGivenUp, refusedUrl } from './failures.ts'
 
 export interface Connection {
   readonly db: Mongodb.Db
+  /** Runs `send` on `db`. */
+  use<T>(send: (db: Mongodb.Db) => Promise<T>): Promise<T>
   /** False if the pool is too small to keep a connection busy with a change stream. */
   readonly hasSpareConnection: boolean
   /** Ends `stream` first, because that would reconnect a closed client. */
@@ -31,8 +33,10 @@ interface Limits {
   readonly timeoutMs: number
 }
 
-/** Three concurrent commands and a change stream. */
-const POOL_SIZE = 4
+/** The four commands of a renewal, another request and a change stream. */
+const POOL_SIZE = 6
+/** A smaller pool of the application cannot spare a connection for a change stream. */
+const SHARED_POOL_MIN = 4
 const CLOSE_MS = 500
 
 export async function connect(database: MongodbDatabase, limits: Limits): Promise<Connection> {
@@ -40,15 +44,24 @@ export async function connect(database: MongodbDatabase, limits: Limits): Promis
   const db = ('command' in database ? database : database.db()) as Mongodb.Db
   // Old versions do not reveal the client of a `Db`.
   const client = ('command' in database ? db.client : database) as Mongodb.MongoClient | undefined
-  try {
-    await db.command({ ping: 1 }, { readPreference: 'primary' })
-  } catch (error) {
-    // Connecting unconditionally would reopen a client that the application has closed.
-    if (!hasGivenUp(error) || client === undefined) throw error
-    await client.connect()
+  // Nothing is sent yet. It could go to a primary that hangs, and every renewal would wait for it.
+  const use: Connection['use'] = async (send) => {
+    try {
+      return await send(db)
+    } catch (error) {
+      // Connecting unconditionally would reopen a client that the application has closed.
+      if (!hasGivenUp(error) || client === undefined) throw error
+      await client.connect()
+      return send(db)
+    }
   }
   const poolSize = client?.options.maxPoolSize || Infinity
-  return { db, hasSpareConnection: poolSize >= POOL_SIZE, close: async (stream) => stream?.close() }
+  return {
+    db,
+    use,
+    hasSpareConnection: poolSize >= SHARED_POOL_MIN,
+    close: async (stream) => stream?.close(),
+  }
 }
 
 async function open(url: string, { signal, timeoutMs }: Limits): Promise<Connection> {
@@ -58,7 +71,8 @@ async function open(url: string, { signal, timeoutMs }: Limits): Promise<Connect
   const connecting = client.connect()
   try {
     await settledOrAborted(Promise.race([connecting, failed]), signal)
-    return { db: client.db(), hasSpareConnection: true, close: (stream) => close(client, stream) }
+    const db = client.db()
+    return { db, use: (send) => send(db), hasSpareConnection: true, close: (stream) => close(client, stream) }
   } catch (error) {
     // A client that is still looking up its SRV record ignores `close`, and connects afterwards.
     connecting.then(() => client.close()).catch(() => undefined)

@@ -52,6 +52,14 @@ export const STORE = { _id: '\u0003store' }
 /** `$$NOW` is rounded down to a millisecond, which must not shorten a lease. */
 export const expiryIn = (ms: number): object => ({ $add: ['$$NOW', Math.ceil(ms) + 1] })
 
+/** Two routers with different clocks could write the same expiry twice, and a standby would miss the second renewal. */
+export const nextExpiryIn = (ms: number): object => ({
+  $cond: [{ $eq: ['$expiresAt', expiryIn(ms)] }, expiryIn(ms + 1), expiryIn(ms)],
+})
+
+/** Matches every document through the index, because a server with `notablescan` refuses a scan of the collection. */
+export const ANY_ID = { _id: { $gte: '' } }
+
 /** When a session will have been expired for its own lease. */
 export const FORGOTTEN_AT = { $add: ['$expiresAt', '$leaseMs'] }
 
@@ -59,9 +67,14 @@ export const dateOf = (us: number): Date => new Date(us / 1000)
 export const microsOf = (date: Date): number => date.getTime() * 1000
 
 /** Replaces a row, and gives it a token above `above`. `$literal` keeps text that begins with `$` from being evaluated. */
-export function withNextToken(above: bigint, content: Content): readonly object[] {
+export function withNextToken(above: bigint, { session, holder, metadata }: Content): readonly object[] {
   const token = { $max: [{ $multiply: [{ $toLong: '$$NOW' }, 1000] }, { $toLong: Number(above + 1n) }] }
-  return [{ $replaceWith: { $mergeObjects: [{ _id: '$_id', token }, { $literal: content }] } }]
+  const content = {
+    session: { $literal: session },
+    holder: { $literal: holder },
+    metadata: { $literal: metadata },
+  }
+  return [{ $set: { token, ...content } }, { $unset: 'isAbandoned' }]
 }
 
 const withLeases = ({ sessions }: Collections): object => ({
@@ -97,7 +110,7 @@ export function viewPipeline(
 ): readonly object[] {
   const { elections, sessions } = collections
   const longest = [
-    { $match: { $expr: { $gt: [FORGOTTEN_AT, '$$NOW'] } } },
+    { $match: { ...ANY_ID, $expr: { $gt: [FORGOTTEN_AT, '$$NOW'] } } },
     { $sort: { leaseMs: -1 } },
     { $limit: 1 },
   ]

@@ -2,9 +2,11 @@
 import type { TableEnv } from '../database/define-database.ts'
 import { BATCH_MAX } from '../database/election-table.ts'
 import type {
+  Bid,
   Call,
   ElectionTable,
   EndingSession,
+  HeldSession,
   NewSession,
   Page,
   PageRequest,
@@ -21,11 +23,13 @@ import type {
 import type { MongodbDatabase } from './clients.ts'
 import { Commands } from './commands.ts'
 import {
+  ANY_ID,
   dateOf,
   expiryIn,
   FORGOTTEN_AT,
   microsOf,
   namedRowOf,
+  nextExpiryIn,
   pagePipeline,
   rowsPipeline,
   sessionRowOf,
@@ -38,7 +42,7 @@ import type { Collections, JoinedRow, SessionDocument, StoreDocument, ViewDocume
 const versionOf = ({ name, token }: RowVersion): object => ({ _id: name, token: Number(token) })
 
 export class MongodbTable implements ElectionTable {
-  /** The server applies a batch one document at a time, and renewals wait behind it. */
+  /** The server applies a batch one document at a time. */
   readonly batchMax = 40
   readonly #collections: Collections
   readonly #commands: Commands
@@ -49,7 +53,8 @@ export class MongodbTable implements ElectionTable {
   }
 
   async prepare(o: Call): Promise<boolean> {
-    return (await this.#store(o)) !== undefined
+    const [store] = await Promise.all([this.#store(o), this.#commands.greet(o)])
+    return store !== undefined
   }
 
   async create(formerScope: string | undefined, o: Call): Promise<void> {
@@ -78,21 +83,20 @@ export class MongodbTable implements ElectionTable {
   async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
     const { session, renewal } = request
     if (session === undefined || renewal === undefined) return this.#view(request, o)
-    const [own, available, concurrentView] = await Promise.all([
-      this.#renew(session, renewal, o),
-      this.#available(renewal.bids, null, o),
-      // A lease counts from before its renewal is sent, so any later read can vouch for it. That saves a round trip.
-      renewal.bids.length === 0 ? this.#view(request, o) : undefined,
-    ])
+    // A lease counts from before its renewal is sent, so any later read can vouch for it. That saves a round trip.
+    const [own, view] = await Promise.all([this.#renew(session, renewal, o), this.#view(request, o)])
     if (own === null) return this.#view(request, o)
-    const bids = available.map(({ wanted: { token, above, metadata }, filter }) => ({
+    return view?.own?.id === own.id ? { ...view, own, isRenewed: true } : view
+  }
+
+  async bid({ id, candidateId }: SessionIdentity, bids: readonly Bid[], o: Call): Promise<void> {
+    const available = await this.#available(bids, null, o)
+    const updates = available.map(({ wanted: { token, above, metadata }, filter }) => ({
       q: filter,
-      u: withNextToken(above, { session: session.id, holder: session.candidateId, metadata }),
+      u: withNextToken(above, { session: id, holder: candidateId, metadata }),
       upsert: token === 0n,
     }))
-    await this.#commands.update(this.#collections.elections, bids, o)
-    const view = concurrentView ?? (await this.#view(request, o))
-    return view?.own?.id === own.id ? { ...view, own, isRenewed: true } : view
+    await this.#commands.update(this.#collections.elections, updates, o)
   }
 
   async leave({ id, candidateId, expiresAtUs }: EndingSession, o: Call): Promise<void> {
@@ -100,7 +104,7 @@ export class MongodbTable implements ElectionTable {
     const expiresAt = expiresAtUs === undefined ? { $exists: true } : dateOf(expiresAtUs)
     if ((await this.#commands.delete(sessions, [{ _id: candidateId, session: id, expiresAt }], o)) === 0)
       return
-    const announcement = { q: { session: id }, u: { $set: { isAbandoned: true } }, multi: true }
+    const announcement = { q: { ...ANY_ID, session: id }, u: { $set: { isAbandoned: true } }, multi: true }
     await this.#commands.update(elections, [announcement], o)
   }
 
@@ -150,12 +154,11 @@ export class MongodbTable implements ElectionTable {
     return { rows, next: rows[BATCH_MAX - 1]?.name }
   }
 
-  async purge(beforeUs: number, o: Call): Promise<void> {
-    const { sessions } = this.#collections
-    const pipeline = [{ $match: { $expr: { $lt: [FORGOTTEN_AT, dateOf(beforeUs)] } } }, { $limit: BATCH_MAX }]
-    // Each document is its own filter, so one that has changed in the meantime stays.
-    const dead = await this.#commands.aggregate<SessionDocument>(sessions, pipeline, o)
-    await this.#commands.delete(sessions, dead, o)
+  async purge(beforeUs: number, o: Call): Promise<readonly HeldSession[]> {
+    const isDead = { ...ANY_ID, $expr: { $lt: [FORGOTTEN_AT, dateOf(beforeUs)] } }
+    const pipeline = [{ $match: isDead }, { $limit: this.batchMax }]
+    const dead = await this.#commands.aggregate<SessionDocument>(this.#collections.sessions, pipeline, o)
+    return dead.map((document) => ({ holder: document._id, lease: sessionRowOf(document)! }))
   }
 
   close(): Promise<void> {
@@ -163,16 +166,16 @@ export class MongodbTable implements ElectionTable {
   }
 
   async #view({ names, session }: SyncRequest, o: Call): Promise<View | undefined> {
-    const [[view], identity] = await Promise.all([
+    const [[view], origin] = await Promise.all([
       this.#read<ViewDocument>(viewPipeline(this.#collections, names, session?.candidateId), o),
       // Observers do not depend on the identity.
-      session === undefined ? null : this.#commands.identity(o),
+      session === undefined ? { identity: null } : this.#commands.origin(o),
     ])
     if (view === undefined) return undefined
     return {
       scope: view.scope,
       nowUs: microsOf(view.now),
-      identity,
+      ...origin,
       longest: { leaseMs: view.longest[0]?.leaseMs ?? 0, candidateId: view.longest[0]?._id },
       own: sessionRowOf(view.own[0]),
       isRenewed: false,
@@ -191,9 +194,10 @@ export class MongodbTable implements ElectionTable {
         _id: candidateId,
         session: id,
         expiresAt: dateOf(fromUs),
-        $expr: { $gt: ['$expiresAt', '$$NOW'] },
+        // A router fills in `$$NOW` itself, and the next one may be ahead of it.
+        ...(!this.#commands.isBehindRouter && { $expr: { $gt: ['$expiresAt', '$$NOW'] } }),
       },
-      u: [{ $set: { expiresAt: expiryIn(forMs) } }],
+      u: [{ $set: { expiresAt: nextExpiryIn(forMs) } }],
     }
     return sessionRowOf(await this.#commands.modify<SessionDocument>(this.#collections.sessions, update, o))
   }

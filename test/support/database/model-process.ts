@@ -20,6 +20,8 @@ export interface Fate {
   readonly requestMs?: number
   readonly replyMs?: number
   readonly losesReply?: boolean
+  /** How far the clock of its router is ahead. */
+  readonly aheadMs?: number
 }
 
 /** The real driver with its own clock, and a faulty connection to a model server. */
@@ -84,8 +86,9 @@ export class ModelProcess {
     this.requests.push(operation)
     return new Promise((resolve, reject) => {
       if (this.#isCut) return
-      const { requestMs = 1, replyMs = 1, losesReply = false } = this.fate(operation)
+      const { requestMs = 1, replyMs = 1, losesReply = false, aheadMs = 0 } = this.fate(operation)
       this.#server.clock.setTimer(requestMs, () => {
+        this.#server.routerAheadMs = aheadMs
         const answer = apply()
         const atMs = this.clock.trueMs()
         this.#arrive(replyMs, () => {

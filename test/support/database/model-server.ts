@@ -8,6 +8,11 @@ export interface ServerKind {
   readonly hasIdentity?: boolean
   /** @default true */
   readonly hasNotices?: boolean
+  /**
+   * For a replica set, whose writes survive a failover: where its time comes from. Its clients have a pool of
+   * connections.
+   */
+  readonly timeFrom?: 'primary' | 'routers' | undefined
 }
 
 /** A database in memory that can lose its recent writes, be wiped or replaced, and step its clock. */
@@ -15,6 +20,7 @@ export class ModelServer {
   readonly clock: ManualClock
   readonly hasIdentity: boolean
   readonly hasNotices: boolean
+  readonly timeFrom: ServerKind['timeFrom']
   readonly store = new Map<'scope' | 'isNew', string>()
   /** By candidate id. */
   readonly sessions = new Map<string, SessionRow>()
@@ -22,17 +28,25 @@ export class ModelServer {
   readonly listeners = new Set<(notice: string) => void>()
   /** Like SQL tables, it knows when it is created for the first time. */
   hasExisted = false
+  /** How far the router of the current request is ahead. */
+  routerAheadMs = 0
   #generation = 1
+  #term = 1
   readonly #undo: { readonly atMs: number; readonly run: () => void }[] = []
 
-  constructor(clock: ManualClock, { hasIdentity = true, hasNotices = true }: ServerKind = {}) {
+  constructor(clock: ManualClock, { hasIdentity = true, hasNotices = true, timeFrom }: ServerKind = {}) {
     this.clock = clock
     this.hasIdentity = hasIdentity
     this.hasNotices = hasNotices
+    this.timeFrom = timeFrom
   }
 
   get nowUs(): number {
-    return Math.floor(this.clock.wallMs() * 1000)
+    return Math.floor((this.clock.wallMs() + this.routerAheadMs) * 1000)
+  }
+
+  get clockId(): string | null | undefined {
+    return this.timeFrom && (this.timeFrom === 'routers' ? null : `primary-${this.#term}`)
   }
 
   get identity(): string | null {
@@ -67,6 +81,12 @@ export class ModelServer {
   promote(lagMs: number): void {
     this.restore(lagMs)
     this.#generation++
+  }
+
+  /** Elects another primary of a replica set, which has every write but another clock. */
+  failOver(aheadMs: number): void {
+    this.#term++
+    this.clock.stepWall(aheadMs)
   }
 
   wipe(): void {

@@ -1,6 +1,8 @@
 import {
   BATCH_MAX,
+  type Bid,
   type ElectionTable,
+  type SessionIdentity,
   type SyncRequest,
   type View,
 } from '../../../src/backends/database/election-table.ts'
@@ -15,27 +17,25 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
   const tokenAbove = (token: bigint): bigint =>
     BigInt(server.nowUs) > token ? BigInt(server.nowUs) : token + 1n
 
+  const bid = ({ id, candidateId: holder }: SessionIdentity, bids: readonly Bid[]): void => {
+    for (const { name, token, above, metadata, exclusivity } of bids) {
+      const row = server.read(name)
+      if (row.token !== token || row.lease !== null) continue
+      server.write(rows, name, { name, token: tokenAbove(above), session: id, holder, metadata, exclusivity })
+      server.announce('-', id, name)
+    }
+  }
+
   const sync = ({ names, session, renewal }: SyncRequest): View | undefined => {
-    const { nowUs, identity } = server
+    const { nowUs, identity, clockId } = server
     const scope = store.get('scope')
     if (scope === undefined) return undefined
     const { id = '', candidateId: holder = '' } = session ?? {}
     const own = sessions.get(holder)
-    const isRenewed = own?.id === id && own.expiresAtUs === renewal?.fromUs && own.expiresAtUs > nowUs
+    const isRenewed =
+      own?.id === id && own.expiresAtUs === renewal?.fromUs && (clockId === null || own.expiresAtUs > nowUs)
     if (isRenewed) server.write(sessions, holder, { ...own, expiresAtUs: nowUs + renewal.forMs * 1000 })
-    for (const { name, token, above, metadata, exclusivity } of renewal?.bids ?? []) {
-      const row = server.read(name)
-      if (row.token !== token || row.lease !== null) continue
-      server.write(rows, name, {
-        name,
-        token: tokenAbove(above),
-        session: id,
-        holder,
-        metadata,
-        exclusivity,
-      })
-      server.announce('-', id, name)
-    }
+    bid({ id, candidateId: holder }, renewal?.bids ?? [])
     const [longest = { leaseMs: 0 }] = [...sessions]
       .filter(([, { expiresAtUs, leaseMs }]) => expiresAtUs + leaseMs * 1000 > nowUs)
       .map(([candidateId, { leaseMs }]) => ({ candidateId, leaseMs }))
@@ -45,6 +45,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
       scope,
       nowUs,
       identity,
+      clockId,
       longest,
       isRenewed,
       own: sessions.get(holder) ?? null,
@@ -67,6 +68,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
           server.write(sessions, candidateId, { id, leaseMs, expiresAtUs: server.nowUs + forMs * 1000 })
       }),
     sync: (request) => send('sync', () => sync(request)),
+    ...(server.timeFrom && { bid: (session, bids) => send('bid', () => bid(session, bids)) }),
     leave: ({ id, candidateId, expiresAtUs }) =>
       send('leave', () => {
         const known = sessions.get(candidateId)
@@ -123,8 +125,12 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
       }),
     purge: (beforeUs) =>
       send('purge', () => {
-        for (const [candidateId, { expiresAtUs, leaseMs }] of sessions)
-          if (expiresAtUs + leaseMs * 1000 < beforeUs) server.write(sessions, candidateId, undefined)
+        const dead = [...sessions].filter(
+          ([, { expiresAtUs, leaseMs }]) => expiresAtUs + leaseMs * 1000 < beforeUs,
+        )
+        if (server.timeFrom !== undefined) return dead.map(([holder, lease]) => ({ holder, lease }))
+        for (const [candidateId] of dead) server.write(sessions, candidateId, undefined)
+        return []
       }),
     close: () => Promise.resolve(),
   }

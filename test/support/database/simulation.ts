@@ -40,6 +40,9 @@ class Simulation {
   readonly #holes = new Holes(LEASE_MS)
   readonly #names: readonly string[]
   readonly #stepsClock: boolean
+  /** The machines of a replica set have different clocks. Such a run loses no data, so it has no hole. */
+  readonly #hasSkew: boolean
+  readonly #routersAheadMs: readonly number[]
   readonly #losesData: boolean
   readonly #hasLongLease: boolean
   readonly #vacancies: Vacancies
@@ -54,7 +57,9 @@ class Simulation {
 
   constructor(seed: number) {
     this.#random = seededRandom(seed)
-    this.#server = new ModelServer(this.#clock, { hasIdentity: seed % 2 === 0, hasNotices: seed % 3 !== 0 })
+    const timeFrom = ([undefined, undefined, undefined, 'primary', 'routers'] as const)[seed % 5]
+    const hasIdentity = seed % 2 === 0 || timeFrom !== undefined
+    this.#server = new ModelServer(this.#clock, { hasIdentity, hasNotices: seed % 3 !== 0, timeFrom })
     const count = this.#pick([1, 4, 4, 12, 12, 70])
     this.#names = Array.from(
       { length: count },
@@ -62,7 +67,9 @@ class Simulation {
     )
     this.#stepsClock = this.#chance(0.5)
     this.#hasLongLease = this.#chance(0.4)
-    this.#losesData = !this.#hasLongLease || this.#chance(0.6)
+    this.#hasSkew = timeFrom !== undefined && this.#chance(0.7)
+    this.#losesData = !this.#hasSkew && (!this.#hasLongLease || this.#chance(0.6))
+    this.#routersAheadMs = this.#hasSkew && timeFrom === 'routers' ? [0, this.#skewMs(), this.#skewMs()] : [0]
     this.#vacancies = new Vacancies(this.#names, VACANCY_MAX_MS)
   }
 
@@ -95,20 +102,23 @@ class Simulation {
 
   async #inflict(): Promise<void> {
     const victim = this.#pick([...this.#running.keys()])
-    const ofProcess = {
+    const harmless = {
       cut: () => this.#cut(victim),
       stall: () => this.#stall(victim),
       restart: () => this.#restart(victim),
+      ...(this.#server.timeFrom && {
+        failover: () => this.#server.failOver(this.#hasSkew ? this.#skewMs() : 0),
+      }),
     }
-    const ofServer = {
+    const lossy = {
       wipe: () => this.#server.wipe(),
       restore: () => this.#restore(),
       promote: () => this.#promote(),
       step: () => this.#step(),
     }
-    const [name, fault] = this.#pick(Object.entries({ ...ofProcess, ...(this.#losesData && ofServer) }))
+    const [name, fault] = this.#pick(Object.entries({ ...harmless, ...(this.#losesData && lossy) }))
     // A process with the long lease may notice a loss only after that lease, and its warning lasts for another one.
-    this.#excuseVacancies(name in ofServer ? 2 * this.#longestLeaseMs : 0)
+    this.#excuseVacancies(name in lossy ? 2 * this.#longestLeaseMs : 0)
     this.#outcome.faults.push(`${Math.round(this.#clock.trueMs())} ms: ${name}`)
     await fault()
     // Lost data is most dangerous when a leader cannot find out, and a newcomer knows nothing.
@@ -160,9 +170,13 @@ class Simulation {
 
   #step(): void {
     if (!this.#stepsClock) return
-    const byMs = this.#pick([-1, 1]) * this.#upTo(this.#pick([LEASE_MS, 100 * LEASE_MS]))
+    const byMs = this.#skewMs()
     this.#holes.stepped(this.#clock.trueMs(), byMs)
     this.#clock.stepWall(byMs)
+  }
+
+  #skewMs(): number {
+    return this.#pick([-1, 1]) * this.#upTo(this.#pick([LEASE_MS, 100 * LEASE_MS]))
   }
 
   #start(names: readonly string[]): void {
@@ -172,7 +186,9 @@ class Simulation {
       leaseMs: LEASE_MS,
       random: this.#random,
     })
-    process.fate = () => this.#fate()
+    // A client with two routers spreads its requests over them.
+    const routers = [this.#pick(this.#routersAheadMs), this.#pick(this.#routersAheadMs)]
+    process.fate = () => ({ ...this.#fate(), aheadMs: this.#pick(routers) })
     this.#holes.watch(process)
     this.#running.set(process, names)
     const leaseMs = names.includes(LONG)
@@ -223,7 +239,7 @@ class Simulation {
     const last = this.#tokens.get(name) ?? 0n
     const isStale = isByTime ? leadership.token <= last : leadership.token === last
     // A clock that is set back together with lost data can lower a token.
-    if (isStale && !this.#stepsClock && this.#outcome.excused === 0 && !isExcused)
+    if (isStale && !(this.#stepsClock && this.#losesData) && this.#outcome.excused === 0 && !isExcused)
       this.#violated(`the token of ${name} went from ${last} to ${leadership.token}`)
     this.#leaders.set(name, leaders.set(leadership, winner))
     this.#tokens.set(name, leadership.token)
