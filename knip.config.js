@@ -21,7 +21,7 @@ export default {
     'bench/**/*.{mjs,ts}',
     'examples/**/*.{js,ts}',
   ],
-  ignoreDependencies: ['@arethetypeswrong/cli', 'publint', '@bufbuild/protoc-gen-es'],
+  ignoreDependencies: ['@arethetypeswrong/cli', 'publint', '@bufbuild/protoc-gen-es', /-oldest$/],
   ignoreBinaries: [
     'mkfifo',
     'setpriv',

@@ -16,7 +16,7 @@ export const MYSQL: SqlServer = {
   conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
-      "it accepts this password over TLS only. Add 'ssl={}' to the URL, or 'ssl: {}' to the options of the pool. " +
-      'If the server generated its own certificate, also set NODE_EXTRA_CA_CERTS to its ca.pem',
+      "it accepts this password over TLS only. Add 'sslmode=require' to the URL, or 'ssl: { rejectUnauthorized: false }' to the options of the pool. " +
+      "That accepts the certificate which the server generated for itself. If it has one from a CA, use 'sslmode=verify-full'",
   },
 }

@@ -21,7 +21,11 @@ export function copierOf<Pool extends { readonly pool?: unknown }>(pool: Pool): 
   if (Core === undefined || WithPromises === undefined) return undefined
   return () => {
     const settings = core.config.connectionConfig
-    const connectionConfig = copyOf(settings, { clientFlags: settings.clientFlags | MULTI_STATEMENTS })
+    // A compressed statement is written asynchronously, which is too late for a release at exit.
+    const connectionConfig = copyOf(settings, {
+      clientFlags: settings.clientFlags | MULTI_STATEMENTS,
+      compress: false,
+    })
     // With equal limits the copy starts no timer for idle connections.
     const copy = new Core({
       config: copyOf(core.config, { connectionConfig, connectionLimit: 1, maxIdle: 1 }),

@@ -22,3 +22,23 @@ it('refuses a reserved connection or a transaction of the package postgres, whic
   const database = { unsafe: () => Promise.resolve([]) } as never
   expect(() => postgres({ database })).toThrow('not that of reserve() or begin()')
 })
+
+it('gives a client of pg one statement at a time, and no empty list of values', async () => {
+  const calls: unknown[][] = []
+  let running = 0
+  const query = async (text: string, values?: unknown[]) => {
+    calls.push([text, values, running++])
+    await Promise.resolve()
+    running--
+    if (text === 'fails') throw new Error(text)
+    return { rows: [] }
+  }
+  const source = sourceOf({ query, on: () => undefined, off: () => undefined }, 1000)
+  const open = await source.connect('mandate', { notice: () => undefined, lost: () => undefined })
+  await Promise.allSettled([open.query('fails'), open.query('second', [1]), open.query('third')])
+  expect(calls.slice(1)).toEqual([
+    ['fails', undefined, 0],
+    ['second', [1], 0],
+    ['third', undefined, 0],
+  ])
+})

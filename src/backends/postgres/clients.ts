@@ -191,21 +191,34 @@ function withColumnNames(row: unknown): Row {
 }
 
 function connectionOf({ client, close, isShared = false }: OpenClient): SqlConnection {
-  const query = async (
+  const send = async (
     text: string,
     values: readonly unknown[] = [],
     name?: string,
   ): Promise<readonly Row[]> => {
     if (isShared) assertNoTransaction(client)
+    // With an empty list of values, `pg-native` refuses a text that has several statements.
+    const given = values.length === 0 ? undefined : [...values]
     const answer =
       name === undefined
-        ? client.query(text, [...values])
+        ? client.query(text, given)
         : (client as PgClient & PreparingClient).query({ name, text }, [...values])
     // A text with several statements has several results.
     const result = [await answer].flat().at(-1)
     // A transaction may have begun while the statement waited in the queue of the client.
     if (isShared) assertNoTransaction(client)
     return (result?.rows ?? []).map(withColumnNames)
+  }
+  let running: Promise<unknown> | undefined
+  // `pg` 9 refuses a statement while another one runs, and the start of a session does not wait in the driver's queue.
+  const query: typeof send = (...statement) => {
+    const answer = running === undefined ? send(...statement) : running.then(() => send(...statement))
+    const settled = (): void => {
+      if (running === ending) running = undefined
+    }
+    const ending = answer.then(settled, settled)
+    running = ending
+    return answer
   }
   return {
     query,

@@ -113,7 +113,7 @@ it('leaves a master that has lost the keys, or was removed from its cluster', as
   onTestFinished(() => void vi.useRealTimers())
   const slots: object[] = []
   const [lost, run] = [vi.fn(), vi.fn(async () => 1)]
-  const cluster = clientOf({ slots, nodeClient: vi.fn(), duplicate: clientOf, eval: run })
+  const cluster = clientOf({ slots, nodeClient: vi.fn(), duplicate: clientOf, sendCommand: run })
   const database = { evalSha: vi.fn(), duplicate: () => cluster }
   const open = () =>
     connect({

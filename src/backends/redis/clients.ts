@@ -37,6 +37,8 @@ export type RedisDatabase = string | UrlProvider | IoRedis | NodeRedis
 
 export interface Connection {
   run(script: string, keys: readonly string[], args: readonly string[]): Promise<unknown>
+  /** Like `run`, for a script that the server has cached. */
+  runHash(hash: string, keys: readonly string[], args: readonly string[]): Promise<unknown>
   /** Writes a script to the socket before it returns. Absent if the client defers its writes. */
   readonly runNow?: ((...request: Parameters<Connection['run']>) => void) | undefined
   /** Sends a command without keys to the server that runs the scripts. */
@@ -67,6 +69,7 @@ interface IoRedisClient extends Client {
   nodes?(role: 'master'): IoRedisClient[]
   duplicate(...options: readonly object[]): IoRedisClient
   eval(script: string, keyCount: number, ...rest: readonly string[]): Promise<unknown>
+  evalsha: IoRedisClient['eval']
   call(name: string, ...args: readonly string[]): Promise<unknown>
   subscribe(channel: string): Promise<unknown>
 }
@@ -80,7 +83,10 @@ interface NodeRedisClient extends Client {
     script: string,
     options: { readonly keys: readonly string[]; readonly arguments: readonly string[] },
   ): Promise<unknown>
+  evalSha: NodeRedisClient['eval']
   sendCommand(words: readonly string[]): Promise<unknown>
+  /** The form for a cluster. */
+  sendCommand(firstKey: string | undefined, isReadonly: boolean, words: readonly string[]): Promise<unknown>
   subscribe(channel: string, heard: (message: string) => void): Promise<unknown>
 }
 
@@ -117,7 +123,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     const client = isUrlSource(database) ? await urlFrom(database) : database
     const isIoRedis = typeof client === 'string' || 'defineCommand' in client
     const over = await (isIoRedis ? overIoRedis(client, open, attempt) : overNodeRedis(client, open, attempt))
-    const { run, command, isSubscribed, ears, others = [], hasMoved } = over
+    const { run, runHash, command, isSubscribed, ears, others = [], hasMoved } = over
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
@@ -137,8 +143,11 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
       if (hasMoved()) lost()
       return check(answer)
     }
+    const confirmed = (answer: Promise<unknown>): Promise<unknown> =>
+      Promise.all([answer, contact.confirm()]).then(answered, refused)
     return {
-      run: (...request) => Promise.all([run(...request), contact.confirm()]).then(answered, refused),
+      run: (...request) => confirmed(run(...request)),
+      runHash: (...request) => confirmed(runHash(...request)),
       runNow: isIoRedis ? (...request) => void run(...request).catch(() => undefined) : undefined,
       command,
       isSubscribed,
@@ -186,7 +195,7 @@ function isCluster(database: RedisDatabase): boolean {
 /** How long to wait for a silent server before a socket is destroyed. */
 const DISCONNECT_MS = 200
 
-interface Opened extends Pick<Connection, 'run' | 'command' | 'isSubscribed'> {
+interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSubscribed'> {
   /** The connection for notices. */
   readonly ears: Client
   /** Further connections to close. */
@@ -227,7 +236,12 @@ async function overIoRedis(
     ...(Reflect.get(given?.options ?? {}, 'redisOptions') as object | undefined),
     ...own,
   }
-  const ofCluster = { lazyConnect: true, clusterRetryStrategy: null, redisOptions }
+  const ofCluster = {
+    lazyConnect: true,
+    clusterRetryStrategy: null,
+    enableAutoPipelining: false,
+    redisOptions,
+  }
   const commands: IoRedisClient =
     given === undefined
       ? await clientOfUrl(database as string, own)
@@ -259,6 +273,7 @@ async function overIoRedis(
     isSubscribed,
     command: (...words) => (node ?? commands).call(...words),
     run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args),
+    runHash: (hash, keys, args) => commands.evalsha(hash, keys.length, ...keys, ...args),
   }
 }
 
@@ -297,12 +312,21 @@ async function overNodeRedis(
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
   const others = master && listenToSentinels(master, sentinel ?? {}, { contact, lost })
+  // A cluster of version 4 sends `eval` to any master, whatever its keys are (node-redis#2811).
+  const misroutes = owner !== undefined && commands.withTypeMapping === undefined
+  const sender =
+    (name: 'eval' | 'evalSha'): Connection['run'] =>
+    (script, keys, args) =>
+      misroutes
+        ? commands.sendCommand(keys[0], false, [name, script, String(keys.length), ...keys, ...args])
+        : plain[name](script, { keys, arguments: args })
   return {
     ears,
     others,
     hasMoved,
     isSubscribed,
     command: (...words) => (node ?? commands).sendCommand(words),
-    run: (script, keys, args) => plain.eval(script, { keys, arguments: args }),
+    run: sender('eval'),
+    runHash: sender('evalSha'),
   }
 }

@@ -8,6 +8,7 @@ const CONDITIONS = {
   'wrong-login': /WRONGPASS|NOAUTH|invalid password|invalid username/,
   'no-permission': /NOPERM|No permissions|can't run this command/i,
   'unknown-command': /^ERR unknown/,
+  'unknown-script': /NOSCRIPT/,
   // How a server declines a command that it does not offer. Limits and outages use the same code.
   refused: /^ERR(?!.*(max |limit|READONLY|CLUSTERDOWN|NOREPLICAS))/,
   'read-only': /READONLY/,
@@ -56,7 +57,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
       cause,
     )
   if (isRedisError(message, 'no-permission')) {
-    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +publish +subscribe +time +info +select +ping`
+    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +evalsha +publish +subscribe +time +info +select +ping`
     const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
       ? '. If this is a sentinel, see "Permissions" in docs/backends/redis.md'

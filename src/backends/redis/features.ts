@@ -1,6 +1,7 @@
 /** Hosted services refuse some commands, or allow them only outside of scripts. */
 import type { Connection } from './clients.ts'
-import { unlessRefused } from './failures.ts'
+import { isRedisError, unlessRefused } from './failures.ts'
+import { hashOf } from './script-cache.ts'
 import { scripts } from './scripts.ts'
 
 export interface Features {
@@ -8,6 +9,8 @@ export interface Features {
   readonly identity: 'script' | 'command' | 'none'
   readonly time: 'script' | 'command'
   readonly canPublish: boolean
+  /** False if EVALSHA is refused, as for a user who has only `+eval`. */
+  readonly takesHashes: boolean
   /** The `maxmemory-policy`, if memory is limited and the server tells. */
   readonly eviction: string | undefined
 }
@@ -23,18 +26,23 @@ export async function featuresOf(
   channel: string,
 ): Promise<Features> {
   const attempt = (script: string): Promise<unknown> => unlessRefused(open.run(script, keys, [channel]))
-  const [time, info, published, outerInfo, memory] = await Promise.all([
+  const [time, info, published, outerInfo, memory, takesHashes] = await Promise.all([
     attempt(scripts.tryTime),
     attempt(scripts.tryInfo),
     attempt(scripts.tryPublish),
     unlessRefused(open.command('INFO', 'replication')),
     unlessRefused(open.command('INFO', 'memory')),
+    open.runHash(hashOf(scripts.find), keys, []).then(
+      () => true,
+      (error: unknown) => isRedisError(error, 'unknown-script'),
+    ),
   ])
   const isLimited = /maxmemory:[1-9]/.test(String(memory))
   return {
     identity: identityIn(info) !== null ? 'script' : identityIn(outerInfo) !== null ? 'command' : 'none',
     time: time === undefined ? 'command' : 'script',
     canPublish: published !== undefined,
+    takesHashes,
     eviction: isLimited ? /maxmemory_policy:(\S+)/.exec(String(memory))?.[1] : undefined,
   }
 }

@@ -24,6 +24,7 @@ import { MEMO_PREFIX } from '../database/row-names.ts'
 import { connect, type Connection, type RedisDatabase } from './clients.ts'
 import { failureOf } from './failures.ts'
 import { featuresOf, identityIn, type Features } from './features.ts'
+import { byHash } from './script-cache.ts'
 import { isTimed, scripts, type Script } from './scripts.ts'
 import { sentinelCount } from './sentinels.ts'
 
@@ -181,7 +182,7 @@ export class RedisTable implements ElectionTable {
         const message = `its maxmemory-policy is ${features.eviction}, so it drops elections and job records when memory is full. Set noeviction or volatile-lru`
         warn(new MandateError('INVALID_OPTIONS', message, { option: 'database' }))
       }
-      return { ...connection, ...features }
+      return { ...connection, ...features, run: features.takesHashes ? byHash(connection) : connection.run }
     } catch (error) {
       await connection.close()
       throw error

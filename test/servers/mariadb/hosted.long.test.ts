@@ -25,5 +25,7 @@ it('a process that exits releases its elections over TLS', async () => {
   const server = await MysqlServer.start()
   onTestFinished(() => server.close())
   const database = `${urlOf(server.address)}?sslmode=no-verify`
-  await playExits('mysql', database, mysql({ database }))
+  const plain = urlOf(server.address)
+  for (const url of [database, `${plain}?compress=true`, `pool+${plain}`])
+    await playExits('mysql', url, mysql({ database }))
 })

@@ -8,6 +8,7 @@ import { createElection } from '../../../src/election/election.ts'
 import { freePorts } from '../../../src/cli/commands/demo/free-ports.ts'
 import { FaultProxy } from '../proxy.ts'
 import { RedisServer } from '../redis.ts'
+import { playExits } from '../release-on-exit.ts'
 
 const leaseMs = 5000
 let server: RedisServer
@@ -79,6 +80,29 @@ describe('a handover', () => {
     await b.close()
     await Promise.all(backends.map((backend) => backend.close()))
   })
+})
+
+it('sends the text of a script only when the server does not know its hash', async () => {
+  await server.age('hashes')
+  const election = createElection({
+    name: 'billing',
+    backend: redis({ database: server.url, prefix: 'hashes', leaseMs: 600_000 }),
+  })
+  const leadership = await election.campaign()
+  await server.operator.script('FLUSH')
+  await server.operator.config('RESETSTAT')
+  for (const beat of ['1', '2', '3']) expect(await leadership.proclaim({ beat })).toBe('done')
+  expect(await server.operator.info('commandstats')).toContain('cmdstat_eval:calls=1,')
+  await election.close()
+})
+
+it('a cluster of ioredis with auto-pipelining releases at exit', async () => {
+  await node.age('mandate')
+  await playExits(
+    'redis',
+    `cluster+${node.url}`,
+    redis({ database: new Cluster([node.url], { lazyConnect: true }) }),
+  )
 })
 
 it('takes redirections of a cluster client for an outage', async () => {

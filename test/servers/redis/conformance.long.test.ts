@@ -18,5 +18,5 @@ playOnDatabase({
       await operator.hset(`{${prefix}}:sessions`, 'former', `${id} ${Number(ends) + 86_400e6} ${lease}`)
     },
   }),
-  isRequest: (piece) => /(PUBLISH|renew)/.test(piece.toString('latin1')),
+  isRequest: (piece) => /\beval/i.test(piece.toString('latin1')),
 })

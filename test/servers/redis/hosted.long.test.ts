@@ -6,6 +6,7 @@ import { RedisServer } from '../redis.ts'
 
 it.each([
   ['INFO and TIME in scripts', '+@all', ['INFO', 'TIME']],
+  ['EVALSHA', '+@all -evalsha', []],
   ['a replication id and pub/sub', '+@all -info -@pubsub', []],
 ])('elects without %s', async (_, rights, hidden) => {
   const server = await RedisServer.start(hidden.flatMap((name) => ['--rename-command', name, `Y${name}`]))
