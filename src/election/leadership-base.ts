@@ -33,8 +33,8 @@ export interface LeadershipBase {
   readonly lost: Promise<LossReason>
   /**
    * Whether this process leads now, by its own clocks. It sends no request and allocates nothing. In time mode no other
-   * candidate leads while this is true. In token mode another one may lead, and in an advisory election one in another
-   * part of a split network.
+   * candidate leads while this is true. In token mode another candidate may lead at the same time. In an advisory
+   * election, so may a candidate on the other side of a network partition.
    */
   isValid(): boolean
   /** @throws LEADERSHIP_LOST */

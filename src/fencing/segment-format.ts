@@ -9,7 +9,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
 
-/** A segment's header, which fixes how much of the older segments counts. Readers rely on nothing else. */
+/** A segment's header. It records how much of the older segments is valid, and readers go by it alone. */
 export interface Seal {
   readonly token: bigint
   /** The previous segment and how much of it counts, or null for the first segment. */

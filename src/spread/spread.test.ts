@@ -150,7 +150,7 @@ describe('a spread', () => {
     await world.cluster.run(Promise.all([running, spread.close()]))
   })
 
-  it('rejects joined if lead() ends first, and can lead again', async () => {
+  it('rejects `joined` if lead() ends before the replica has joined, and allows another lead()', async () => {
     const { spread, running } = world.add({ signal: AbortSignal.abort() })
     await world.cluster.run(running)
     await expect(spread.joined).rejects.toMatchObject({ code: 'CANCELLED' })

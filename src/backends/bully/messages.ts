@@ -136,7 +136,7 @@ export const bullyMessages: EngineMessages<BullyRequest, BullyReply, BullyWrite>
   // One record in each write, because the log limits the size of a write.
   compacted: (writes) =>
     neededRecords(writes.flatMap(({ records }) => records)).map((one) => ({ records: [one] })),
-  // A core sends the keepalives of all its sessions together, so a newer message does not replace an older one.
+  // One message can carry the keepalives of several sessions, so a newer one must not replace a queued one.
   isKeepalive: () => false,
   isObserving: ({ type }) => ['watch', 'unwatch', 'keepalive', 'close'].includes(type),
 }

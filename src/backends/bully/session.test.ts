@@ -75,7 +75,7 @@ class PlayedPeer {
     await microtasks()
   }
 
-  /** Opens the session, and supports it with a majority. */
+  /** Opens the session, and has a majority of the voters acknowledge its keepalive. */
   async open(): Promise<void> {
     await this.answer({ type: 'opened', epoch: 1 })
     const { epoch, sequence } = this.last('keepalive')

@@ -1,5 +1,6 @@
 /**
- * Searches for the other replicas as often as the state of this process requires, and reports what keeps it waiting.
+ * Searches for the other replicas periodically, and more often while this process has no cluster or no quorum. Reports
+ * failed searches and lasting problems.
  */
 import type { ClusterMemory } from '../../cluster/discovery/cluster-memory.ts'
 import { isAt, recoveryAdvice } from '../../cluster/discovery/known-cluster.ts'

@@ -18,7 +18,7 @@ it('a silent voter may have become the only one', () => {
   expect(fateOf(known, [])).toEqual({ is: 'uncertain', missing: [member('a')] })
 })
 
-it('a silent learner may have got the votes, unless it had announced its stop', () => {
+it('a cluster is not lost while a silent learner may have become a voter, unless it had announced its stop', () => {
   const fateWith = (learner: KnownMember): string =>
     fateOf({ ...known, members: [...voters, learner] }, [a]).is
   expect([fateWith(member('d')), fateWith(member('d', { isStopping: true }))]).toEqual(['uncertain', 'lost'])

@@ -39,7 +39,7 @@ async function told(answers: Readonly<Record<string, Error>>): Promise<readonly 
   return events
 }
 
-it('ends with the reason when every peer refuses the role', async () => {
+it('the link ends with the refusal when every peer refuses the role of the client', async () => {
   expect(await told({ a: refusal, b: refusal })).toEqual(['gone FORBIDDEN'])
 })
 

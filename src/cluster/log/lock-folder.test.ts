@@ -174,7 +174,7 @@ describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
     expect(await line(binder(nameOf(folder)))).toBe('held')
   })
 
-  it('is the only lock if the directory accepts no socket', async () => {
+  it('still locks the directory if no socket file can be created in it', async () => {
     mkdirSync(join(folder, 'in-use.sock', 'cannot be replaced'), { recursive: true })
     const held = await lockFolder(folder)
     expect(held.weakness?.message).toContain('does not exclude other containers')

@@ -499,7 +499,7 @@ describe('LogWriter', () => {
     const path = join(folder, 'read only')
     writeFileSync(path, '')
     const fd = openSync(path, 'r')
-    // Talk to the thread directly, because batches may have been posted before this side learned of the error.
+    // Posting directly simulates a batch that the main thread sent before it learned of the failed write.
     const thread = new Worker(new URL('./log-worker.js', import.meta.url), {
       workerData: { fd, position: 0, sequence: 0, mark },
     })

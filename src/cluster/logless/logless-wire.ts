@@ -1,4 +1,4 @@
-/** The wire of an engine with two cores (`core.ts`). */
+/** Builds the message codecs for the engines without a replicated log, Paxos and bully (`core.ts`). */
 import { jsonCodec } from '../wire/codec.ts'
 import { election, host, id, memoField, session } from '../wire/fields.ts'
 import { handoverFromPeer, handoverOfPeers, handoverToPeer } from '../wire/handover-router.ts'

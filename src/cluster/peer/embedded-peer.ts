@@ -156,7 +156,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   #join({ storageId, incarnation, run }: Recovered<LogRecord>, founding: Founding, replaces: boolean): void {
     const life = this.#life
     const self: LogRecord = { type: 'peer', peer: this.#options.self, storageId, incarnation, run }
-    // Peers of a version without foundings must be able to read the directory.
+    // Older versions do not know `founding` records, so write a plain record wherever that is enough.
     const record: LogRecord =
       founding.id === '' && !replaces
         ? self
