@@ -13,19 +13,19 @@ import { hasStandby, StandbyRow } from './standbys.ts'
 /** The part of its session that a campaign needs. */
 export interface CampaignSession extends SessionIdentity {
   readonly leaseMs: number
-  /** The campaigns that hold their election, or may hold it because an answer is missing. */
+  /** The campaigns that hold their election, or may hold it because a bid went unanswered. */
   readonly holding: Set<Campaign>
   /** Reads the row, after making the bid if there is one. */
   exchange(name: string, bid: Bid | undefined, signal: AbortSignal): Promise<NamedRow>
   free(release: Release): Promise<boolean>
-  /** A row may name the session although no campaign wants it. */
+  /** Reports that a row may still point to the session although no campaign wants it. */
   leftBehind(): void
 }
 
-/** The first and the longest pause before a write is repeated that met a locked row or a faster rival. */
+/** The first and the longest delay before a write is retried after it hit a locked row or lost to a faster rival. */
 const RETRY_MS = [20, 200] as const
 const PUBLISH_ATTEMPTS = 6
-/** After a transfer, the other candidates leave the election to the successor for this many polls. */
+/** After a transfer, the other candidates reserve the election for the successor for this many polls. */
 const RESERVED_POLLS = 3
 
 export class Campaign {
@@ -55,7 +55,10 @@ export class Campaign {
     return this.#token === undefined ? undefined : this.#host.env.clock.monotonicMs() - this.#wonAtMs
   }
 
-  /** Most doubts are waited out after the win, so that a process with constant doubts still comes to lead. */
+  /**
+   * After most doubts (see `History`), the wait comes after the win, so that a process with constant doubts can still
+   * lead.
+   */
   async acquire(yieldUntilMs: number): Promise<bigint> {
     const { env, history } = this.#host
     this.#yieldUntilMs = yieldUntilMs
@@ -65,7 +68,10 @@ export class Campaign {
     return token
   }
 
-  /** Frees the election, and makes a bid fail that is still under way. False if another session has taken it. */
+  /**
+   * Frees the election, and makes any bid that is still in flight fail. Resolves with false if another session has
+   * taken it.
+   */
   async release(successor: string | null): Promise<boolean> {
     const name = this.claim.election
     this.#stopWaiting()
@@ -92,7 +98,7 @@ export class Campaign {
       if (attempt > PUBLISH_ATTEMPTS) throw lockedRow(name)
       const row = { name, token: this.#token, session, holder, metadata: JSON.stringify(metadata) }
       if (await queue.run((call) => table.publish(row, call), o)) return true
-      // The losers of an election lock its row for a moment, just when the winner publishes its address.
+      // The losers of an election briefly lock its row, just when the winner is publishing its address.
       await pause(env.clock, backOffMs(env.random, attempt, ...RETRY_MS), this.claim.signal)
       await this.check()
     }
@@ -159,12 +165,12 @@ export class Campaign {
     return this.#session.exchange(name, bid, signal)
   }
 
-  /** The store has lost the release of an earlier leadership. */
+  /** Frees a row that still points to this session because the store has lost an earlier release. */
   async #freeStale({ name, token }: NamedRow): Promise<undefined> {
     if (!(await this.#session.free({ name, token, successor: null }))) throw lockedRow(name)
   }
 
-  /** Tokens only grow, so a lower one means that the leader's row was deleted or restored. */
+  /** Tokens only increase, so a lower one means that the leader's row was deleted or restored. */
   #compareWithLast({ token, lease }: NamedRow): void {
     const last = this.#lastLeader
     if (last !== undefined && token < last.token) this.#host.history.lostWrites(last.seenAtMs)
@@ -201,7 +207,10 @@ export class Campaign {
     return notice === undefined ? token : notice.freed
   }
 
-  /** For how long a transfer keeps the election for another candidate. The token is the time of the transfer. */
+  /**
+   * Returns how much longer a transfer reserves the election for another candidate. The token is the time of the
+   * transfer.
+   */
   #reservedMs({ token, holder, metadata }: NamedRow, vacantMs: number): number {
     if (metadata !== null || holder === null || holder === this.#session.candidateId) return 0
     const ageMs = (this.#host.history.serverClock.earliestUs() - Number(token)) / 1000
@@ -222,10 +231,10 @@ export class Campaign {
   #won({ name, token }: NamedRow): bigint {
     this.#hold(token, undefined)
     this.#wonAtMs = this.#host.env.clock.monotonicMs()
-    // The work should not wait while this request is built and sent.
+    // Remove the standby row later, so that the work need not wait while that request is built and sent.
     if (this.#standby !== undefined) this.#host.env.clock.afterPoll(() => this.#stopWaiting())
     this.#unlisten = this.#host.notices.listen(name, ({ by, freed }) => {
-      // If the check gets no answer, the renewals fail as well.
+      // A failure can be ignored, because the renewals would then fail as well.
       if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)
     })
     return token

@@ -1,6 +1,6 @@
 /**
- * Turns the URL of a database into the options of its client, with the TLS that the URL asks for. Call these functions
- * for each connection, so that renewed certificates are picked up.
+ * Converts a database URL into the options of its client, including the TLS settings. Call these functions for each
+ * connection, so that renewed certificates are picked up.
  */
 import { MandateError, messageOf } from '../../errors.ts'
 import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
@@ -43,13 +43,13 @@ export function mysqlOptions(url: string): { uri: string; ssl?: SocketTls & { ve
 /** For `new Redis(address, options)` of `ioredis`. */
 export function redisOptions(url: string): { address: string; options: object } {
   const tls = tlsOf(parsed(url))
-  // `ioredis` leaves the values of a query as text, and then throws when it uses one as a timeout.
+  // `ioredis` keeps query values as strings, and then throws when it uses one as a timeout.
   const numbers = [...tls.rest.keys()].filter(
     ([key, value]) => /^(\w+Timeout|keepAlive|family)$/.test(key) && /^\d+$/.test(value),
   )
   const options: Record<string, unknown> = {}
   for (const [key, value] of numbers) {
-    // People write 0 for no limit, and `ioredis` would give up immediately.
+    // Users write 0 to mean no limit, but `ioredis` would time out immediately.
     if (value !== '0' || !/^(command|socket)Timeout$/.test(key)) options[key] = Number(value)
   }
   const secure = socketTls(tls)
@@ -88,7 +88,8 @@ function socketTls({ mode, caFile, certFile, keyFile }: UrlTls): SocketTls | und
   if (certFile !== undefined) tls.cert = readPem(certFile)
   if (keyFile !== undefined) tls.key = readPem(keyFile)
   if (mode === 'encrypt') tls.rejectUnauthorized = false
-  // With an empty file, Node.js trusts the public authorities, whose certificates prove nothing without the name.
+  // With an empty CA file, Node.js trusts the public CAs, whose certificates prove nothing unless the host name is
+  // checked.
   if (mode === 'verify-ca' && tls.ca) tls.checkServerIdentity = () => undefined
   return tls
 }

@@ -42,7 +42,7 @@ describe('a session', () => {
     await within(LEASE_MS, Promise.all([first.leave({}), second]))
   })
 
-  it('is no duplicate of a dead process whose last renewal arrives late', async () => {
+  it("is not taken for a duplicate because a dead process's last renewal arrives late", async () => {
     const { clock, start, lead } = scene()
     const dead = start('a')
     await lead(dead)
@@ -54,7 +54,7 @@ describe('a session', () => {
 })
 
 describe('requests', () => {
-  it('carry the wins, memos and releases of 500 elections in sets', async () => {
+  it('carry the wins, memos and releases of 500 elections in batches', async () => {
     const { start, within, lead } = scene()
     const a = start('a')
     await lead(a)
@@ -136,7 +136,7 @@ describe('a leader that resigns and campaigns again where standbys poll', () => 
 })
 
 describe('a release', () => {
-  it.each(['promote', 'restore'] as const)('is repeated if the server has lost it (%s)', async (loss) => {
+  it.each(['promote', 'restore'] as const)('is retried if the server has lost it (%s)', async (loss) => {
     const { clock, server, start, within, lead } = scene()
     const a = start('a')
     await lead(a, 'other')
@@ -196,7 +196,7 @@ it('tells an observer of the vacancy after the row of a dead leader was deleted'
   expect(leadership.isValid()).toBe(false)
 })
 
-it('counts the ten leases of an election whose session has ended from then, and not from its win', async () => {
+it('keeps an election for ten leases from the end of its session, not from its win', async () => {
   const { clock, server, start, lead } = scene()
   const a = start('a')
   await lead(a)

@@ -50,7 +50,7 @@ export interface HeldSession {
 
 export interface RowVersion {
   readonly name: string
-  /** Grows with each win and each release. 0n also stands for a row that does not exist. */
+  /** Increases with each win and each release. 0n also stands for a row that does not exist. */
   readonly token: bigint
 }
 
@@ -66,7 +66,9 @@ export interface NamedRow extends RowContent {
   readonly lease: SessionRow | null
   /** @default 'time' */
   readonly exclusivity?: Exclusivity
-  /** For how long the table itself wakes the readers of this row when it changes. @default by `Notices.arrive` */
+  /**
+   * For how long the table itself will wake this row's readers when it changes. @default depends on `Notices.arrive`
+   */
   readonly watchedForMs?: number
 }
 
@@ -79,7 +81,10 @@ export interface Bid extends RowVersion {
   readonly above: bigint
   readonly metadata: string
   readonly exclusivity: Exclusivity
-  /** The election has stayed vacant after an earlier bid and a pause, so more than a rival's bid is in the way. */
+  /**
+   * True if the election has stayed vacant after an earlier bid and a delay, so something other than a rival is in the
+   * way.
+   */
   readonly isBlocked?: boolean
 }
 
@@ -87,7 +92,7 @@ export interface Bid extends RowVersion {
 export interface RenewalRequest {
   readonly fromUs: number
   readonly forMs: number
-  /** They may be skipped if the session was not renewed. */
+  /** These bids may be skipped if the session was not renewed. */
   readonly bids: readonly Bid[]
 }
 
@@ -108,7 +113,7 @@ export interface LongestLease {
 
 /** The state after the writes of a request. */
 export interface View {
-  /** Tokens compare only within one scope. */
+  /** Tokens are comparable only within one scope. */
   readonly scope: string
   readonly nowUs: number
   /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
@@ -164,8 +169,9 @@ export interface ElectionTable {
   /** Creates what is missing. `formerScope` is given if this process has seen the store before, and should be kept. */
   create(formerScope: string | undefined, o: Call): Promise<void>
   /**
-   * For a store without a history note: the time from which no lost leader can be at work. That is 0 if it was created
-   * without a `formerScope` and cannot merely have been emptied. Undefined if the table cannot vouch for the store.
+   * For a store without a history note, resolves with the time after which no forgotten leader can still be working.
+   * That is 0 if the store was created without a `formerScope` and cannot merely have been emptied, and undefined if
+   * the table cannot tell.
    */
   safeFromUs(o: Call): Promise<number | undefined>
   /** Adds to the random id of a new session what the table's other users need to know about it. */
@@ -189,7 +195,10 @@ export interface ElectionTable {
    * Announced as `TOKEN SESSION NAME`, or with a successor as `- SESSION NAME`. Resolves with the freed names.
    */
   free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]>
-  /** Replaces the metadata if token and session are unchanged, and announces it. False: nothing was written. */
+  /**
+   * Replaces the metadata if token and session are unchanged, and announces it. Resolves with false if nothing was
+   * written.
+   */
   publish(row: RowContent, o: Call): Promise<boolean>
   /**
    * Replaces the metadata of each row if it still is `from`. Such rows have the token 0n. Durable. Resolves with the
@@ -207,7 +216,7 @@ export interface ElectionTable {
    * `clockId` resolves with them instead, and leaves the decision to the driver.
    */
   purge(beforeUs: number, o: Call): Promise<readonly HeldSession[] | void>
-  /** Token mode: lets others notice the death of this session's process, if they can. */
+  /** For token mode. Lets other processes detect the death of this session's process, if the database allows that. */
   prove?(session: string, o: Call): Promise<void>
   close(): Promise<void>
 }

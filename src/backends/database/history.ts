@@ -1,18 +1,19 @@
 /**
- * Whether the store can be believed. A store that has lost writes may have forgotten a leader who is still at work, so
- * a process works one lease after its last doubt at the earliest.
+ * Tracks whether the store can be trusted. A store that has lost writes may have forgotten a leader that is still
+ * working. Any sign of that is called a *doubt*, and a process starts its work no sooner than one lease after its last
+ * doubt.
  *
- * A process that has evidence of a loss writes the history note, with the time and the server's identity. That warns
- * the others, and lets a later process that finds the same identity start without waiting.
+ * A process that has evidence of a loss writes the history note, with the time and the server's identity. The note
+ * warns the other processes, and lets a later process that finds the same identity start without waiting.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Call, ElectionTable, LongestLease, View } from './election-table.ts'
 import { HISTORY_NOTE } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
-/** Its lease is the longest that a forgotten leader may have had. */
+/** The history note. Its lease is the longest that a forgotten leader may have had. */
 interface Note extends LongestLease {
-  /** Grows with each note, so that a restored one is recognised. */
+  /** Increases with each note, so that an older note from a restore is recognized. */
   readonly serial: number
   readonly identity: string | null
   readonly sinceUs: number
@@ -35,7 +36,7 @@ export class History {
   readonly serverClock: ServerClock
   /** The highest token that this process has read. New tokens are above it, even if the store has lost it. */
   highest = 0n
-  /** Of the newest answer. */
+  /** The token scope in the latest response. */
   scope: string | undefined
   /** Counts the doubts. After each one, a session checks what it holds. */
   version = 0
@@ -52,7 +53,7 @@ export class History {
   #lastDoubt: Doubt = 'empty'
   #doubtedAtMs = -Infinity
   #awayAtMs = -Infinity
-  /** The doubt that lasts longest, with the candidate whose lease makes it so. */
+  /** The doubt whose wait ends last, and the candidate whose lease determines that wait. */
   #quiet: { readonly untilMs: number; readonly reason: Doubt; readonly candidateId?: string | undefined } = {
     untilMs: -Infinity,
     reason: 'empty',
@@ -65,12 +66,15 @@ export class History {
     this.serverClock = new ServerClock(clock)
   }
 
-  /** When a candidate with this lease may begin to work if it wins now, in `clock.monotonicMs()`. */
+  /** Returns when a candidate with this lease may start working if it wins now, as a `clock.monotonicMs()` reading. */
   workFromMs(leaseMs: number): number {
     return Math.max(this.#quiet.untilMs, this.#doubtedAtMs + leaseMs)
   }
 
-  /** When such a candidate may bid. A win before that would only keep out the rivals, who have no reason to wait. */
+  /**
+   * Returns when a candidate with this lease may bid. An earlier win would only keep out rivals that have no reason to
+   * wait.
+   */
   bidFromMs(leaseMs: number): number {
     return this.#awayAtMs + Math.max(leaseMs, this.#lease.leaseMs)
   }
@@ -83,7 +87,10 @@ export class History {
     return `${DOUBTS[reason]}, so an earlier leader may still be at work, and the candidate '${candidateId}' has the longest lease`
   }
 
-  /** Writes the first note of a store that is new, or that earlier versions have used. True if the table vouched. */
+  /**
+   * Writes the first note of a store that is new or was used by earlier versions. Resolves with true if the table could
+   * tell since when the store is safe.
+   */
   async adopt(view: View, table: ElectionTable, call: Call): Promise<boolean> {
     if (this.#view !== undefined || noteIn(view) !== null) return false
     const safeFromUs = await table.safeFromUs(call)
@@ -94,7 +101,7 @@ export class History {
     return true
   }
 
-  /** Compares an answer to a session with the one before. */
+  /** Compares the response to a session's request with the previous one, and records any doubt. */
   saw(view: View): void {
     const last = this.#view
     const text = noteIn(view)
@@ -115,27 +122,36 @@ export class History {
     if (isRestored) this.lostWrites()
     else if (isNewNote && note.identity === view.identity) this.#follow(note)
     else if (hasMoved) this.lostWrites(Infinity, 'replaced')
-    // The writer uses another node of the same cluster. Overwriting its note would start a duel.
+    // The note's writer uses another node of the same cluster. If we overwrote its note, it would keep overwriting
+    // ours.
     else this.#doubt('noted')
   }
 
-  /** Another server may be granting leases, so the next answer is doubted. */
+  /** Makes the next response count as a doubt, because another server may be granting leases. */
   suspect(): void {
     this.#isSuspected = true
   }
 
-  /** A failover may have gone unseen. That is routine without an identity, so unrelated long leases do not count. */
+  /**
+   * Records that a failover may have gone unnoticed. That is routine on a server without an identity, so only the
+   * backend's own lease is waited for.
+   */
   unwatched(): void {
     this.#doubt('unwatched', this.#lease)
   }
 
-  /** A session has expired, so its row cannot show a loss. That is routine after a pause, like `unwatched`. */
+  /**
+   * Records that a session has expired, so that its row cannot reveal a loss. Like `unwatched`, that is routine after a
+   * pause.
+   */
   away(): void {
     this.#awayAtMs = this.#clock.monotonicMs()
     this.#doubt('away', this.#lease)
   }
 
-  /** For evidence of a loss after `afterMs`. The others are warned, unless a note has appeared since then. */
+  /**
+   * Records evidence of a loss after `afterMs`. The other processes are warned, unless a note has appeared since then.
+   */
   lostWrites(afterMs = Infinity, reason: Doubt = 'lost'): void {
     this.#doubt(reason)
     this.#isNoteDue ||= this.#notedAtMs <= afterMs

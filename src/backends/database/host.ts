@@ -17,16 +17,19 @@ export interface Database {
   readonly history: History
 }
 
-/** The share of the lease that a request may take. If a renewal gets no answer, another one still fits. */
+/**
+ * The fraction of the lease that a request may take, which leaves time for a second renewal if the first goes
+ * unanswered.
+ */
 const REQUEST_SHARE = 0.4
 const REQUEST_MAX_MS = 5000
-/** The pause between two reads if no notices arrive, as a share of the lease. */
+/** The delay between two reads if no notices arrive, as a fraction of the lease. */
 const POLL_SHARE = 1 / 10
 export const POLL_MAX_MS = 5000
 /** A shorter wait needs no explanation. */
 const UNEXPLAINED_MS = 1000
 
-/** The connection and the knowledge that the sessions and observers of one driver share. */
+/** The connection and the state that the sessions and observers of one driver share. */
 export class DatabaseHost implements Database {
   readonly table: ElectionTable
   readonly notices: Notices
@@ -42,7 +45,7 @@ export class DatabaseHost implements Database {
   readonly swaps: Batch<Swap, Set<string>>
   readonly puts: Batch<RowContent, void>
   readonly removals: Batch<RowVersion, void>
-  /** By session: a read that is under way and will show whether that session was renewed. */
+  /** For each session, a read in flight that will show whether it has been renewed. */
   readonly probes = new Map<string, Promise<unknown>>()
   readonly #reads: Batch<{ readonly name: string }, Snapshot>
   readonly #evictions = new Map<string, Promise<void>>()
@@ -75,7 +78,7 @@ export class DatabaseHost implements Database {
     return (await this.#reads.add({ name }, signal)).row(name)
   }
 
-  /** Sends a request whose turn has come, and learns from its answer. */
+  /** Sends a request that has reached the head of the queue, and updates the shared state from its response. */
   async sync(request: SyncRequest, call: Call): Promise<Snapshot> {
     const { history, leases } = this
     const view = await this.table.sync({ ...request, names: [...new Set(request.names)] }, call)
@@ -113,7 +116,10 @@ export class DatabaseHost implements Database {
     } while (cursor !== undefined)
   }
 
-  /** For how long observers regard the session of this row as alive. Candidates ask `leases`, which is more careful. */
+  /**
+   * Returns how much longer observers regard this row's session as alive. Candidates use `leases`, which is more
+   * conservative.
+   */
   aliveForMs({ lease }: NamedRow): number {
     if (lease === null) return 0
     return Math.max(0, lease.expiresAtUs - this.history.serverClock.earliestUs()) / 1000
@@ -134,7 +140,7 @@ export class DatabaseHost implements Database {
     await this.#evictions.get(id)
   }
 
-  /** A token for a row of `puts`: about the server's time, and never the same twice in a row. */
+  /** Returns a token for a row of `puts`, which is roughly the server's time and differs from the previous one. */
   stamp(): bigint {
     const nowUs = this.history.serverClock.earliestUs()
     const isTaken = nowUs <= this.#stampUs && this.#stampUs - nowUs < 1_000_000
@@ -142,7 +148,7 @@ export class DatabaseHost implements Database {
     return BigInt(this.#stampUs)
   }
 
-  /** Logs why a candidate with this lease does not work yet, once for all elections. */
+  /** Logs why a candidate with this lease cannot start working yet, once for all elections. */
   explainWait(waitMs: number, leaseMs: number): void {
     const nowMs = this.env.clock.monotonicMs()
     if (waitMs < UNEXPLAINED_MS || nowMs < this.#explainedUntilMs) return

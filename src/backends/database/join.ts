@@ -58,7 +58,7 @@ export async function join(
   throw sessionGone()
 }
 
-/** Reads the session's row, and decides whether a newcomer can believe the store. */
+/** Reads the session's row, and decides whether a new process can trust the store. */
 async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable): Promise<View> {
   const { history, table, sessionQueue } = host
   let isAdopted = false
@@ -83,7 +83,7 @@ function reportWait(
   { leftMs, ownLeaseMs }: { readonly leftMs: number; readonly ownLeaseMs: number | undefined },
 ): void {
   if (ownLeaseMs !== undefined && ownLeaseMs !== leaseMs) {
-    // The other election may be closed soon, so this is no refusal yet.
+    // The other election may be closed soon, so this is only reported and not refused.
     const error = twoLeases(candidateId, leaseMs, ownLeaseMs)
     env.report({ during: 'waiting for another election to be closed', error })
   } else if (ownLeaseMs === undefined || leftMs > leaseMs) env.report(idInUse(candidateId, leftMs))

@@ -11,7 +11,7 @@ interface Sighting {
   readonly sinceMs: number
 }
 
-/** Decides when the session of another process is over. */
+/** Decides when another process's session has expired. */
 export class Leases {
   readonly #clock: Clock
   readonly #serverClock: ServerClock

@@ -11,7 +11,7 @@ export async function listElections(
   host: DatabaseHost,
   { election, signal }: ListOptions,
 ): Promise<ElectionList> {
-  // This read also tells the server's time.
+  // This read also provides the server's time.
   const named = await host.read(election ?? HISTORY_NOTE, signal)
   const listings = new Map(election === undefined ? [] : [[election, listingOf(host, named)]])
   const standbys = new Map<string, NamedRow>()

@@ -1,4 +1,7 @@
-/** Notices that an election has changed. A notice only wakes readers: what they read or write next decides. */
+/**
+ * Notices that an election has changed. A notice only wakes the readers, and decisions rest on what they read or write
+ * next.
+ */
 import type { Clock } from '../../seams/clock.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 
@@ -11,13 +14,13 @@ export interface Notice {
 
 const REST_MS = 100
 
-/** Any change may have been missed. */
+/** The notice for when any change may have been missed. */
 const GAP: Notice = { by: '', freed: undefined }
 
 export interface Reader {
   /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
   next(ms: number): Promise<Notice | undefined>
-  /** Pauses after a failed read. A lost connection wakes the readers, so `next` alone would not wait. */
+  /** Pauses after a failed read. `next` would not wait, because a lost connection wakes the readers. */
   rest(): Promise<void>
   close(): void
 }

@@ -1,6 +1,6 @@
 /**
- * The rows that are not elections. Their names begin with a control character, which no election's name has, so they
- * need no table of their own and earlier versions never read them. `\u0002` belongs to the guard of PostgreSQL.
+ * The names of the rows that are not elections. They begin with a control character, which no election's name has, so
+ * they need no table of their own and earlier versions never read them. `\u0002` is used by the PostgreSQL guard.
  */
 import { createHash } from 'node:crypto'
 
@@ -8,7 +8,7 @@ export const MEMO_PREFIX = '\u0001'
 
 export const memoName = (election: string): string => MEMO_PREFIX + election
 
-/** When the store last may have lost writes, and which server has held it since. */
+/** Records when the store may last have lost writes, and which server has held it since. */
 export const HISTORY_NOTE = '\u0003history'
 
 /** The highest token of all deleted rows. */

@@ -1,7 +1,7 @@
 import type { Clock } from '../../seams/clock.ts'
 import type { View } from './election-table.ts'
 
-/** No session lives longer without a renewal. */
+/** No session lives longer than this without a renewal. */
 const REMEMBERED_MS = 3 * 3_600_000
 
 interface Offset {
@@ -39,7 +39,7 @@ export class ServerClock {
       clockId === undefined ? -Infinity : clockId === null ? Infinity : this.#clock.monotonicMs()
   }
 
-  /** Call it with the server's time in each answer. */
+  /** Call this with the server's time in each answer. */
   saw(nowUs: number): void {
     const nowMs = this.#clock.monotonicMs()
     const ms = Math.floor(nowUs / 1000 - nowMs)
@@ -50,14 +50,20 @@ export class ServerClock {
     this.#offsets.push({ ms, untilMs: Infinity })
   }
 
-  /** The earliest that the server's time can be now, had its clock not stepped within the last `windowMs`. */
+  /**
+   * Returns a lower bound on the server's current time, ignoring any forward step of its clock within the last
+   * `windowMs`.
+   */
   earliestUs(windowMs = 0): number {
     const nowMs = this.#clock.monotonicMs()
     const lowest = this.#offsets.find(({ untilMs }) => untilMs > nowMs - windowMs)
     return Math.floor((nowMs + (lowest?.ms ?? 0)) * 1000)
   }
 
-  /** The latest `clock.monotonicMs()` that a time can stand for, if the server wrote it within the last `windowMs`. */
+  /**
+   * Returns the latest `clock.monotonicMs()` that a server time can correspond to, if it was written within the last
+   * `windowMs`.
+   */
   latestMs(timeUs: number, windowMs: number): number {
     return this.#clock.monotonicMs() + (timeUs - this.earliestUs(windowMs)) / 1000
   }

@@ -17,11 +17,14 @@ import { isWaiting } from './standbys.ts'
 import type { Sweeper } from './sweeper.ts'
 import { Witness } from './witness.ts'
 
-/** A session hears of its own release first. Without this pause it would win again and again. */
+/** A session learns of its own release first, so without this pause it would keep winning the election back. */
 const YIELD_MS = 100
-/** Each renewal reads this many of the session's elections in turn, because their rows may have been deleted. */
+/** Each renewal rereads this many of the session's elections, in rotation, because their rows may have been deleted. */
 const CHECKS_PER_RENEWAL = 50
-/** The share of its life after which a standby is renewed by a read that is sent anyway, or else on its own. */
+/**
+ * After the first fraction of its life, a standby is renewed along with a read, and after the second by its own
+ * request.
+ */
 const RENEW_WITH_READ = 1 / 6
 const RENEW_ALONE = 1 / 3
 
@@ -162,7 +165,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#stop()
     await sessionQueue.run((call) => table.leave(this.#ending(), call))
     this.#closed()
-    // A short-lived process never gets to a renewal.
+    // Sweep here too, because a short-lived process never gets as far as a renewal.
     await this.#sweeper.sweepIfDue(this.#host, 1)
   }
 
@@ -208,12 +211,14 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const snapshot = await this.#host.sessionQueue
       .run(send, { signal, isRenewal: true })
       .finally(() => this.#scheduleBeat(sentAtMs))
-    // Without an answer the operator keeps asking.
+    // A failure can be ignored, because the operator repeats an unanswered request.
     this.#mailbox.open(snapshot.row(this.#mailbox.name)).catch(() => undefined)
     return snapshot
   }
 
-  /** Renews more often than the lease needs: as evidence, or to read the mailbox where no notices arrive. */
+  /**
+   * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notices arrive.
+   */
   #scheduleBeat(fromMs = this.#host.env.clock.monotonicMs()): void {
     const { env, notices } = this.#host
     const { beatMs } = this.#witness
@@ -236,7 +241,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return due
   }
 
-  /** The store may have lost a win and kept the session, so a renewal counts only after every row was read again. */
+  /**
+   * The store may have lost a win but kept the session, so after a doubt a renewal counts only once every row has been
+   * reread.
+   */
   async #checkAfterDoubt(): Promise<void> {
     const { version } = this.#host.history
     if (this.#check?.version !== version)

@@ -3,9 +3,11 @@ import type { DatabaseHost } from './host.ts'
 import { STANDBY_LEASES } from './leases.ts'
 import { isElection, isPermanent, TOKEN_FLOOR } from './row-names.ts'
 
-/** A vacant row stays for this many leases, because it makes a bid fail that was delayed on its way. */
+/** A vacant row is kept for this many leases, so that a bid that was delayed in transit still fails. */
 export const KEPT_LEASES = 10
-/** The pause between sweeps in leases: while rows of this process are about to become due, and otherwise. */
+/**
+ * The leases between two sweeps, first while this process has rows that will soon be due, and then for all other times.
+ */
 const BUSY_LEASES = 2
 const IDLE_LEASES = 60
 const PAGES_MAX = 40
@@ -64,8 +66,8 @@ async function evictAll(host: DatabaseHost, sessions: readonly HeldSession[]): P
 }
 
 /**
- * Deletes the rows that were released. An election whose session has merely ended still has the time of its win, and may
- * have been held a moment ago. It is released now, and deleted ten leases later.
+ * Deletes the rows that were released. If an election's session has merely ended, its token is still the time of the
+ * win, although it may have been held until a moment ago. Such a row is released now, and deleted ten leases later.
  */
 async function retire(host: DatabaseHost, idle: readonly NamedRow[]): Promise<void> {
   const isUnreleased = ({ name, metadata }: NamedRow): boolean => isElection(name) && metadata !== null
@@ -76,7 +78,10 @@ async function retire(host: DatabaseHost, idle: readonly NamedRow[]): Promise<vo
     await Promise.all(released.map((row) => host.removals.add(row)))
 }
 
-/** Keeps later tokens above those of `rows`, even if the server's clock is set back. False if a rival interfered. */
+/**
+ * Keeps later tokens above those of `rows`, even if the server's clock is set back. Resolves with false if a rival
+ * interfered.
+ */
 async function raiseFloor(host: DatabaseHost, rows: readonly NamedRow[]): Promise<boolean> {
   const highest = rows.reduce((most, { token }) => (token > most ? token : most), 0n)
   const { metadata: from } = await host.read(TOKEN_FLOOR)

@@ -1,6 +1,6 @@
 /**
- * The row of this process's own session, which is its witness of the store's history. Each renewal replaces the expiry
- * that the previous one wrote, so a store that has lost writes gives itself away by an older expiry or a missing row.
+ * This process's own session row, which serves as a witness of the store's history. Each renewal replaces the expiry
+ * that the previous one wrote, so an older expiry or a missing row reveals that the store has lost writes.
  */
 import { sessionGone } from '../../runtime/session/failures.ts'
 import type { Bid, Call, SessionIdentity, View } from './election-table.ts'
@@ -9,10 +9,10 @@ import type { JoinedSession } from './join.ts'
 import { HISTORY_NOTE, TOKEN_FLOOR } from './row-names.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** On a server without an identity, the row is renewed this often. A failover takes longer than two such beats. */
+/** On a server without an identity, the row is renewed at this interval. A failover takes longer than two intervals. */
 const BEAT_SHARE = 1 / 10
 const BEAT_MAX_MS = 1000
-/** A renewal is repeated if an earlier one has arrived late. */
+/** A renewal is retried if an earlier one has arrived late and changed the expiry. */
 const ATTEMPTS_MAX = 3
 
 export interface WitnessedRequest {
@@ -42,7 +42,7 @@ export class Witness {
   #view: View
   #seenAtMs: number
   #written: Written
-  /** The first renewal since then that got no answer, and may have taken effect. */
+  /** The first renewal since `#written` that got no answer, and so may have taken effect. */
   #unanswered: Sent | undefined
   /** Earlier expiries that are late enough to be mistaken for that of an unanswered renewal. */
   #replacedUs: readonly number[] = []
@@ -58,18 +58,20 @@ export class Witness {
     this.#written = joined
   }
 
-  /** The pause between renewals that only serve as evidence. Infinity if the server's identity shows failovers. */
+  /**
+   * The interval of the extra renewals that detect failovers. Infinity if the server's identity reveals them anyway.
+   */
   get beatMs(): number {
     return this.#view.identity === null ? Math.min(BEAT_MAX_MS, this.#leaseMs * BEAT_SHARE) : Infinity
   }
 
-  /** The share of the session's life that has passed since its last renewal, or 1 if that got no answer. */
+  /** The fraction of the session's life that has passed since its last renewal, or 1 if that got no answer. */
   get usedShare(): number {
     const { sentAtMs, forMs } = this.#written
     return this.#unanswered === undefined ? (this.#host.env.clock.monotonicMs() - sentAtMs) / forMs : 1
   }
 
-  /** Sends a request whose turn has come. @throws BACKEND_UNAVAILABLE if the session has ended */
+  /** Sends a request that has reached the head of the queue. @throws BACKEND_UNAVAILABLE if the session has ended */
   async sync({ names, bids, forMs, isStandby = false }: WitnessedRequest, call: Call): Promise<Snapshot> {
     const { env, history, table } = this.#host
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
@@ -100,12 +102,15 @@ export class Witness {
     throw sessionGone()
   }
 
-  /** Call it before the row is deleted, which would look like a loss. */
+  /** Call this before the row is deleted, which would otherwise look like a loss. */
   close(): void {
     this.#isClosed = true
   }
 
-  /** Passes on any reason for a doubt. `open` may have taken effect. False if the session has ended. */
+  /**
+   * Reports any doubt to the history, and returns false if the session has ended. `open` is a renewal that may have
+   * taken effect.
+   */
   #examine(view: View, open: Sent | undefined, askedMs = Infinity): boolean {
     const { env, history } = this.#host
     const { own, scope } = view

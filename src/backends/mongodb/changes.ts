@@ -11,9 +11,9 @@ const WRITES = [
   { $match: { operationType: { $in: ['insert', 'update', 'replace'] } } },
   { $unset: ['updateDescription', 'fullDocument.metadata'] },
 ]
-/** A standalone server refuses every stream, and so does any server if the user lacks the privilege. */
+/** A standalone server refuses every change stream, as does any server if the user lacks the privilege. */
 const AFTER_REFUSAL_MS = 60_000
-/** A stream that ends wakes the readers, whose requests would open the next one without a pause. */
+/** A stream that ends wakes the readers, whose requests would otherwise reopen it in a tight loop. */
 const AFTER_OPENING_MS = 1000
 /** An unused stream stays open for this long, because the turns of a job follow each other closely. */
 const LINGER_MS = 2000
@@ -59,7 +59,7 @@ export class Changes {
   }
 
   async #follow(stream: ChangeStream<RowDocument>): Promise<void> {
-    // The first token shows that the stream is open.
+    // The first resume token shows that the stream is open.
     stream.once('resumeTokenChanged', () => {
       this.#retryAtMs = this.#options.env.clock.monotonicMs() + AFTER_OPENING_MS
       this.#setArriving(true)

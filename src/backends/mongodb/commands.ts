@@ -64,7 +64,7 @@ const SETTINGS = {
 export class Commands {
   readonly #options: TableEnv
   readonly #link: Link<Open>
-  /** The server gets this limit too, or requests that nobody waits for would fill the pool. */
+  /** The server gets this limit too, or abandoned requests would fill the pool. */
   readonly #timeoutMs: number
   readonly #watched: string
   /** The newest answer. */

@@ -14,7 +14,7 @@ export interface Connection {
   use<T>(send: (db: Mongodb.Db) => Promise<T>): Promise<T>
   /** False if the pool is too small to keep a connection busy with a change stream. */
   readonly hasSpareConnection: boolean
-  /** Ends `stream` first, because that would reconnect a closed client. */
+  /** Closes `stream` first, because an open stream would reconnect the closed client. */
   close(stream?: Closable): Promise<void>
 }
 
@@ -81,7 +81,10 @@ async function open(url: string, { signal, timeoutMs }: Limits): Promise<Connect
   }
 }
 
-/** The client waits until the server has ended its cursors and sessions, so a silent one would keep this process alive. */
+/**
+ * The client waits until the server has ended its cursors and sessions, so an unresponsive server would keep this
+ * process alive.
+ */
 async function close(client: Mongodb.MongoClient, stream: Closable | undefined): Promise<void> {
   const { topology } = client as Internals
   const timer = setTimeout(() => {
@@ -110,7 +113,10 @@ async function clientFor(url: string, timeoutMs: number): Promise<Mongodb.MongoC
   }
 }
 
-/** The client would keep retrying a wrong port or certificate until its timeout. */
+/**
+ * Rejects as soon as every server has failed. The client itself would retry a wrong port or certificate until its
+ * timeout.
+ */
 function everyServerFailed(client: Mongodb.MongoClient): Promise<never> {
   return new Promise((_resolve, reject) => {
     client.on('topologyDescriptionChanged', ({ newDescription }) => {

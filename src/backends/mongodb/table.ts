@@ -60,7 +60,8 @@ export class MongodbTable implements ElectionTable {
   async create(formerScope: string | undefined, o: Call): Promise<void> {
     const { elections, sessions } = this.#collections
     const store: StoreDocument = {
-      // Not random, because tokens come from the clock and so continue after a drop.
+      // The scope is not random, because tokens come from the clock and so keep increasing after the collections are
+      // dropped.
       scope: formerScope ?? `mongodb:${await this.#commands.databaseName(o)}.${elections}`,
       isNew: formerScope === undefined && !(await this.#commands.hasCollection(sessions, o)),
     }
@@ -83,7 +84,7 @@ export class MongodbTable implements ElectionTable {
   async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
     const { session, renewal } = request
     if (session === undefined || renewal === undefined) return this.#view(request, o)
-    // A lease counts from before its renewal is sent, so any later read can vouch for it. That saves a round trip.
+    // A lease counts from before its renewal is sent, so a concurrent read is recent enough. That saves a round trip.
     const [own, view] = await Promise.all([this.#renew(session, renewal, o), this.#view(request, o)])
     if (own === null) return this.#view(request, o)
     return view?.own?.id === own.id ? { ...view, own, isRenewed: true } : view

@@ -11,7 +11,7 @@ export const MYSQL: SqlServer = {
     locked: /^ER_LOCK_WAIT_TIMEOUT$/,
     readOnly: /^ER_(OPTION_PREVENTS_STATEMENT|CANT_EXECUTE_IN_READ_ONLY|READ_ONLY_MODE)/,
   },
-  // A node of Galera that has lost its cluster answers with the second one.
+  // A Galera node that has lost its cluster returns the second code.
   spoilt: /^ER_(MUST_CHANGE_PASSWORD|UNKNOWN_COM_ERROR)$/,
   conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
   hints: {

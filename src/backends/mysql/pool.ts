@@ -1,7 +1,7 @@
 import type { EventEmitter } from 'node:events'
 import { copyOf, forwardEvents, poolClassOf } from '../database/private-pool.ts'
 
-/** The pool with callbacks behind one with promises. */
+/** The callback pool behind a promise pool. */
 interface CorePool extends EventEmitter {
   readonly config: { readonly connectionConfig: { readonly clientFlags: number } }
 }

@@ -4,7 +4,7 @@
  */
 import { BATCH_MAX } from '../database/election-table.ts'
 
-/** The start of the statement, which is after the moment from which a leader counts its lease. */
+/** The time at which the statement starts, which is later than the moment from which a leader counts its lease. */
 const NOW = 'utc_timestamp(6)'
 const LONG_AGO = `'1970-01-01'`
 const microsOf = (time: string): string => `timestampdiff(MICROSECOND, ${LONG_AGO}, ${time})`
@@ -18,12 +18,12 @@ export const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @
 const IDENTITY = `concat(${SERVER}, '.', uuid_short() >> 24)`
 
 /**
- * Part of every write except the schema. `read_only` does not bind users such as root, who would go on at a former
- * primary and break its replication.
+ * This condition is part of every write except the schema. `read_only` does not apply to users such as root, who would
+ * keep writing to a former primary and break its replication.
  */
 const IS_WRITABLE = `concat(@@global.read_only) IN ('0', 'OFF')`
 
-/** What makes elections faster, and may be refused by a cluster or a proxy. */
+/** Optional features that make elections faster, which a cluster or a proxy may refuse. */
 export interface Features {
   readonly identity: boolean
   readonly locks: boolean
@@ -56,7 +56,7 @@ export function schemaFor(prefix: string) {
 WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
     server: `SELECT ${SERVER} AS answer`,
     hasIdentity: `SELECT ${IDENTITY}`,
-    // Some proxies refuse this function only beside a table.
+    // Some proxies refuse this function only in a query that also reads a table.
     hasLocks: `SELECT is_used_lock(scope) FROM ${store}`,
     logsStatements: `SELECT 1 FROM dual WHERE @@log_bin AND @@binlog_format = 'STATEMENT'`,
   }
@@ -70,12 +70,15 @@ export function migrationFor(prefix: string): readonly string[] {
 
 export type Statements = ReturnType<typeof statementsFor>
 
-/** Of the named row `e` and its session `s`. */
+/** The columns of the named row `e` and its session `s`. */
 const ROW = `e.name, e.token, e.session, e.holder, e.metadata, ${microsOf('s.expires_at')} AS expires_us, s.lease_us / 1000 AS lease_ms`
 
 export function statementsFor(prefix: string, features: Features) {
   const { store, session, election } = tablesOf(prefix)
-  /** The rows whose name and token are listed in $1. A scan would lock all others, too. */
+  /**
+   * Selects the rows whose name and token are listed in $1. The index is forced, because a scan would lock all other
+   * rows too.
+   */
   const listed = `($1) given STRAIGHT_JOIN ${election} e FORCE INDEX (PRIMARY) ON e.name = c0 AND e.token = c1`
   const isVacant = `(e.session IS NULL OR (SELECT 1 FROM ${session} s WHERE s.id = e.session) IS NULL)`
   return {
@@ -115,7 +118,7 @@ WHERE (e.session = $2 OR ${isVacant}) AND ${IS_WRITABLE}`,
 ON DUPLICATE KEY UPDATE metadata = if(metadata = c1, c2, metadata)`,
     put: `INSERT INTO ${election} (name, token, session, holder, metadata) SELECT * FROM ($1) given WHERE ${IS_WRITABLE}
 ON DUPLICATE KEY UPDATE token = c1, session = c2, holder = c3, metadata = c4`,
-    // Without an alias, which would need a default database.
+    // The statement uses no alias, because that would need a default database.
     remove: `DELETE ${election} FROM ($1) given STRAIGHT_JOIN ${election} FORCE INDEX (PRIMARY) ON name = c0 AND token = c1
 WHERE ${IS_WRITABLE}`,
     /** $1: the cursor, $2: a pattern for names, $3: a session or NULL, $4: a bound for vacant rows or NULL. */

@@ -31,13 +31,13 @@ function failingWith(code: string) {
   return { abandon, prepared: table.create(undefined, { signal: new AbortController().signal }) }
 }
 
-it('leaves a node of Galera that has lost its cluster', async () => {
+it('disconnects from a Galera node that has lost its cluster', async () => {
   const { abandon, prepared } = failingWith('ER_UNKNOWN_COM_ERROR')
   await expect(prepared).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
   expect(abandon).toHaveBeenCalled()
 })
 
-it('takes new tables that a replica lacks for an outage', async () => {
+it('treats new tables that are missing on a replica as an outage', async () => {
   await expect(failingWith('ER_NO_SUCH_TABLE').prepared).rejects.toMatchObject({
     code: 'BACKEND_UNAVAILABLE',
     message: expect.stringContaining('reads to replicas'),

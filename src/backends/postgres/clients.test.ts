@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { postgres } from '../postgres.ts'
 import { sourceOf } from './clients.ts'
 
-it('sends statements while the listening connection of the package postgres hangs', async () => {
+it('keeps sending statements while the listening connection of postgres.js hangs', async () => {
   const answers = [
     Promise.resolve({ unlisten: () => Promise.resolve() }),
     new Promise<never>(() => undefined),
@@ -18,7 +18,7 @@ it('sends statements while the listening connection of the package postgres hang
   await again.close()
 })
 
-it('refuses a reserved connection or a transaction of the package postgres, which cannot listen', () => {
+it('refuses a reserved connection or a transaction of postgres.js, which cannot listen', () => {
   const database = { unsafe: () => Promise.resolve([]) } as never
   expect(() => postgres({ database })).toThrow('not that of reserve() or begin()')
 })

@@ -16,7 +16,7 @@ import { preparing } from './prepared.ts'
 /** A connected client of `pg`. */
 export interface PgClient {
   query(text: string, values?: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
-  /** `I`: outside of a transaction. Older versions have no such method. */
+  /** Returns `I` outside a transaction. Older versions of `pg` lack this method. */
   getTransactionStatus?(): unknown
   on(event: 'notification', listener: (notice: { readonly payload?: string | undefined }) => void): unknown
   on(event: 'error' | 'end', listener: (error?: Error) => void): unknown
@@ -46,7 +46,7 @@ export interface PostgresJs {
 }
 
 interface Opening {
-  /** Closes a connection of our own, also while a statement waits for a silent server. */
+  /** Closes a connection that we own, even while a statement is waiting for an unresponsive server. */
   readonly signal?: AbortSignal
 }
 
@@ -57,7 +57,7 @@ export interface ConnectionEvents extends Opening {
 }
 
 export interface ListeningConnection extends SqlConnection {
-  /** The id of the server process, as told at the login. A pooler makes one up. */
+  /** The server process's pid as reported at login. A pooler makes one up. */
   readonly loginPid?: unknown
   readonly isListenRefused?: boolean
 }
@@ -67,9 +67,9 @@ export interface ConnectionSource {
   connect(channel: string, on: ConnectionEvents): Promise<ListeningConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
   connectAside?(o: Opening): Promise<SqlConnection>
-  /** True if all statements of a connection reach the same session of the server, which keeps locks. */
+  /** True if all statements of a connection reach the same server session, so that locks persist. */
   readonly hasSessions: boolean
-  /** True if each connection takes a place in the application's pool. */
+  /** True if each connection takes up a slot in the application's pool. */
   readonly isBorrowed?: boolean
   /** A likely reason why no connection opens. */
   readonly hint?: string
@@ -126,10 +126,10 @@ async function openUrl(url: string, connectMs: number): Promise<OpenClient> {
     keepAliveInitialDelayMillis: KEEP_ALIVE_MS,
     application_name: 'mandate',
   })
-  // Without a listener, the end of a connection would end the process.
+  // Without a listener, a broken connection would crash the process.
   client.on('error', () => undefined)
   await client.connect().catch((error: unknown) => {
-    // After a login that it could not even try, `pg` leaves the socket open.
+    // If `pg` cannot even attempt the login, it leaves the socket open.
     client.end().catch(() => undefined)
     throw error
   })
@@ -169,12 +169,12 @@ async function borrow(pool: PgPool, signal: AbortSignal | undefined): Promise<Op
 }
 
 /**
- * True if the server lacks a statement or forbids it: not supported, a syntax error or a missing privilege, or an error that
- * a trigger or an emulation raised. A standby refuses with another code, and is left for the primary.
+ * Whether the server lacks or forbids a statement: it is unsupported, a syntax error, not permitted, or rejected by a
+ * trigger or an emulation. A standby refuses with another code, so that the primary is tried instead.
  */
 export const isUnsupported = (error: unknown): boolean => /^(0A|42|P0|XX)/.test(codeOf(error))
 
-/** The application may use its client, too. Its rollback would undo a renewal that was counted. */
+/** The application may be using its client too, and its rollback would undo a renewal that was already counted. */
 function assertNoTransaction(client: PgClient): void {
   if ((client.getTransactionStatus?.() ?? 'I') === 'I') return
   const message =

@@ -7,7 +7,7 @@ import { BATCH_MAX } from '../database/election-table.ts'
 import { locksOf } from './locks.ts'
 import { channelOf, microsOf, tablesOf, TIMELINE } from './schema.ts'
 
-/** What makes elections faster, and may be missing on a hosted server. */
+/** Optional features that make elections faster, which a hosted server may lack. */
 export interface Features {
   readonly identity: boolean
   /** Without it, the identity is the start time, so that every restart costs new leaders a lease. */
@@ -24,13 +24,13 @@ const millisOf = (interval: string): string => `(extract(epoch FROM ${interval})
 const listOf = (parameter: string, columns: string): string =>
   `json_to_recordset(${parameter}::text::json) AS given (${columns})`
 
-/** Otherwise a crash of the server could undo a win or a renewal. */
+/** Forces a synchronous commit. Otherwise a server crash could undo a win or a renewal. */
 const DURABLY = `CASE current_setting('synchronous_commit') WHEN 'off' THEN set_config('synchronous_commit', 'on', true) END`
 /** A release need not wait for the disk. The next win does, and flushes everything before it. */
 const LAZILY = `set_config('synchronous_commit', 'off', true)`
 
 const COLUMNS = 'name, token, seen, session, holder, metadata'
-/** Of the named row `e` and its session `s`. */
+/** The columns of the named row `e` and its session `s`. */
 const ROW = `e.name, e.token::text, e.session, e.holder, e.metadata, e.seen < 0 AS is_by_token,
   ${microsOf('s.expires_at')}::text AS expires_us, ${millisOf('s.lease')} AS lease_ms`
 
@@ -42,7 +42,7 @@ export function statementsFor(prefix: string, features: Features) {
       ? `pg_notify('${channelOf(prefix)}', concat(${token}, ' ', ${by}, ' ', ${name}))`
       : 'NULL'
   const server = features.timeline ? TIMELINE : microsOf('pg_postmaster_start_time()')
-  // A restored dump has new tables.
+  // The table's OID is part of the identity, because restoring a dump creates new tables.
   const identity = `concat(${server}, '.', '${election}'::regclass::oid)`
   const isUnwatched = `CASE WHEN e.seen < 0 AND e.holder <> $2
     THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END`

@@ -14,7 +14,7 @@ it.each([
   ['refuses', () => Promise.reject(new Error('NOPERM')), 0],
   ['is given up', () => Promise.reject(new Error('Command timed out')), 1],
   ['ignores', () => new Promise(() => undefined), 1],
-])('asks on the connection for notices every 5 s, and the server %s', async (_, answer, losses) => {
+])('pings the subscriber connection every 5 s, and the server %s', async (_, answer, losses) => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const [ping, lost] = [vi.fn(answer), vi.fn()]
@@ -31,7 +31,7 @@ it('names the version that a sentinel of the package redis needs', () => {
   expect(() => redis({ database })).toThrow('createSentinel needs redis 6')
 })
 
-it('lists the sentinels from any of them on', () => {
+it('rotates the list of sentinels to start at any of them', () => {
   const options = { sentinels: ['a', 'b', 'c'] }
   expect(sentinelsFrom(0, options)).toEqual({ sentinels: ['a', 'b', 'c'] })
   expect(sentinelsFrom(1, options)).toEqual({ sentinels: ['b', 'c', 'a'] })
@@ -108,7 +108,7 @@ it('handles the errors of the sentinels of ioredis before the master is ready', 
   expect(listeners[0]).toBe(1)
 })
 
-it('leaves a master that has lost the keys, or was removed from its cluster', async () => {
+it('disconnects from a master that has lost the keys, or was removed from its cluster', async () => {
   vi.useFakeTimers()
   onTestFinished(() => void vi.useRealTimers())
   const slots: object[] = []

@@ -127,19 +127,20 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
-      // A former master keeps its connections: as a replica, without one, or outside of its cluster. A new connection
-      // may reach the new master. The true master may lack its replica, too.
+      // A former master keeps its connections, whether it is now a replica, has no replicas, or has left its cluster. A
+      // new connection may reach the new master. The real master may lack its replicas too, so that reconnect is
+      // rate-limited.
       const isSettled = performance.now() - openedMs >= CHECK_MS
       const isIsolated = isSettled && isRedisError(error, 'no-replicas', 'cluster-down')
       if (isIsolated || isRedisError(error, 'read-only')) lost()
-      // For a cluster client a redirection is an outage, and not a wrong option.
+      // For a cluster client, a redirection means an outage rather than a wrong option.
       if (isCluster(database) && isRedisError(error, 'redirected'))
         throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error
     }
     const check = checkOf(ears, lost)
     const answered = ([answer]: readonly unknown[]): unknown => {
-      // The former master passes on notices only until it is removed from the cluster.
+      // Reconnect, because the former master forwards notices only until it is removed from the cluster.
       if (hasMoved()) lost()
       return check(answer)
     }
@@ -164,12 +165,12 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
   }
 }
 
-/** The least time between two checks of the connection for notices. */
+/** The minimum time between two checks of the subscriber connection. */
 const CHECK_MS = 5000
 
 /**
- * Checks the connection for notices with PING, because a proxy may drop an idle connection and tell neither side. Pass
- * each answer of the connection for commands through the returned function. A refused PING counts as answered.
+ * Checks the subscriber connection with PING, because a proxy may drop an idle connection without telling either side.
+ * Pass each reply on the command connection through the returned function. A refused PING counts as answered.
  */
 export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answer: T) => T {
   let askedMs = performance.now()
@@ -196,11 +197,11 @@ function isCluster(database: RedisDatabase): boolean {
 const DISCONNECT_MS = 200
 
 interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSubscribed'> {
-  /** The connection for notices. */
+  /** The subscriber connection, which receives the notices. */
   readonly ears: Client
   /** Further connections to close. */
   readonly others?: readonly Closable[] | undefined
-  /** True if the keys have got another master in their cluster. */
+  /** Whether the keys have moved to another master in their cluster. */
   readonly hasMoved: () => boolean
 }
 
@@ -214,7 +215,7 @@ async function overIoRedis(
   open: Open,
   { channel, heard, contact, firstSentinel }: Attempt,
 ): Promise<Opened> {
-  // The client must not reconnect by itself. It would repeat requests that are under way, and hide that notices were
+  // The client must not reconnect by itself, because it would resend requests in flight and hide that notices were
   // missed.
   const own = {
     lazyConnect: true,
@@ -224,14 +225,14 @@ async function overIoRedis(
     connectionName: 'mandate',
     stringNumbers: false,
     enableAutoPipelining: false,
-    // The check needs INFO. Only with Sentinel does it find out more than the first script would.
+    // The ready check needs INFO, and only with Sentinel does it reveal more than the first script would.
     ...((typeof database === 'string' || sentinelCount(database) === 0) && { enableReadyCheck: false }),
     // After a planned failover of Sentinel, the old master renews leases for ten more seconds.
     failoverDetector: true,
     sentinelReconnectStrategy: () => SENTINEL_RECONNECT_MS,
   }
   const given = typeof database === 'string' ? undefined : (database as unknown as IoRedisClient)
-  // In version 5 these replace the options of the application, with its password.
+  // In version 5 these options replace the application's, including its password, so those are copied in.
   const redisOptions = {
     ...(Reflect.get(given?.options ?? {}, 'redisOptions') as object | undefined),
     ...own,
@@ -255,7 +256,7 @@ async function overIoRedis(
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
   const owner = ownerNow()
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
-  // The second look-up follows the subscription, so it shows a failover that ended before that.
+  // The second lookup comes after the subscription, so it reveals a failover that ended before it.
   await contact.confirm()
   const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
   if (
@@ -302,13 +303,13 @@ async function overNodeRedis(
   const commands = master ? await open(master.duplicate({ keyPrefix: sentinel?.keyPrefix })) : copy
   const ownerNow = () => commands.slots?.[keySlot(channel)]?.master
   const owner = ownerNow()
-  // The client never asks again. The next attempt may begin at another root node.
+  // The client would never ask again, so fail. The next attempt may start at another root node.
   if (commands.slots !== undefined && owner === undefined)
     throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
   const node = owner === undefined ? commands : await clientOfNode(commands, owner)
   const ears = await open((node ?? commands).duplicate())
   const isSubscribed = await isAllowed(ears.subscribe(channel, heard))
-  // The application may want its own answers as buffers.
+  // The application may have configured its client to return buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
   const others = master && listenToSentinels(master, sentinel ?? {}, { contact, lost })

@@ -9,7 +9,7 @@ const CONDITIONS = {
   'no-permission': /NOPERM|No permissions|can't run this command/i,
   'unknown-command': /^ERR unknown/,
   'unknown-script': /NOSCRIPT/,
-  // How a server declines a command that it does not offer. Limits and outages use the same code.
+  // The reply to a command that the server does not offer. Limits and outages use the same code, so they are excluded.
   refused: /^ERR(?!.*(max |limit|READONLY|CLUSTERDOWN|NOREPLICAS))/,
   'read-only': /READONLY/,
   'no-replicas': /NOREPLICAS/,
@@ -24,7 +24,7 @@ const CONDITIONS = {
   timeout: /timed? ?out/i,
 }
 
-/** Resolves with undefined if the server does not offer the command. An outage is no such answer. */
+/** Resolves with undefined if the server does not offer the command. An outage still rejects. */
 export async function unlessRefused<T>(request: Promise<T>): Promise<T | undefined> {
   try {
     return await request
@@ -42,11 +42,11 @@ export function isRedisError(error: unknown, ...conditions: readonly (keyof type
 
 export function failureOf(error: unknown, prefix: string): unknown {
   if (error instanceof MandateError || !isError(error)) return error
-  // `ioredis` says that no node answers, also if one has refused.
+  // `ioredis` reports that no node answers even if one has refused the request.
   const refusal: unknown = Reflect.get(error, 'lastNodeError')
   const isRefused = isError(refusal) && refusal.message.startsWith('ERR ')
   const message = messageOf(isRefused ? refusal : error)
-  // `ioredis` 5 names the command, whose arguments may hold the password.
+  // `ioredis` 5 attaches the command to the error, and its arguments may contain the password.
   Reflect.deleteProperty(error, 'command')
   const cause = { cause: error }
   if (isRedisError(message, 'wrong-login'))
@@ -112,7 +112,7 @@ const MEANINGS: Readonly<Record<string, Problem>> = {
     kind: 'unavailable',
     reason: 'the sentinels report that the master is down, or that a failover is under way',
   },
-  // The address of a node that was only found may belong to another Redis by now.
+  // Only listed nodes are asked, because a discovered address may belong to another Redis by now.
   'All sentinels are unreachable': {
     kind: 'unavailable',
     reason:

@@ -11,7 +11,7 @@ export interface Features {
   readonly canPublish: boolean
   /** False if EVALSHA is refused, as for a user who has only `+eval`. */
   readonly takesHashes: boolean
-  /** The `maxmemory-policy`, if memory is limited and the server tells. */
+  /** The `maxmemory-policy`, if memory is limited and the server reports it. */
   readonly eviction: string | undefined
 }
 

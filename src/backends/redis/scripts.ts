@@ -51,7 +51,7 @@ end
 `
 
 export const scripts = {
-  /** Answers with the scope, and with what earlier versions know about failovers. */
+  /** Returns the scope, and the failover record of earlier versions. */
   find: `return redis.call('HMGET', KEYS[1], 'scope', 'server', 'quiet')`,
 
   // Separate scripts, because some servers refuse a command even in redis.pcall.
@@ -59,16 +59,16 @@ export const scripts = {
   tryInfo: `return redis.call('INFO', 'replication')`,
   tryPublish: `return redis.call('PUBLISH', ARGV[1], '- - ')`,
 
-  /** The scope. */
+  /** ARGV: the scope. */
   create: `${common}
 if not redis.call('HGET', KEYS[1], 'scope') then put(KEYS[1], 'scope', arg()) end`,
 
-  /** Candidate id, session, its life in ms, its lease in ms. */
+  /** ARGV: candidate id, session, its life in ms, its lease in ms. */
   join: `${timed}
 local candidate, id, forMs, leaseMs = arg(), arg(), arg(), arg()
 put(KEYS[2], candidate, redis.call('HGET', KEYS[2], candidate) or id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(leaseMs * 1000))`,
 
-  /** Candidate id, session, its last expiry, its life in ms; for each bid: name, token, lower bound, metadata. */
+  /** ARGV: candidate id, session, its last expiry, its life in ms; for each bid: name, token, lower bound, metadata. */
   sync: `${timed}
 local scope = redis.call('HGET', KEYS[1], 'scope')
 if not scope then return end
@@ -95,7 +95,7 @@ end
 local identity = string.match(replication, 'master_replid:%x+') or ''
 return {scope, text(now), identity, text(longest), longestId, redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
 
-  /** Candidate id, session, its expiry or 0; for each row: name. */
+  /** ARGV: candidate id, session, its expiry or 0; for each row: name. */
   leave: `${common}
 local candidate, id, expected = arg(), arg(), tonumber(arg())
 local known, ends = parse(redis.call('HGET', KEYS[2], candidate))
@@ -106,7 +106,7 @@ for i = 4, #KEYS do
   if row[2] == id then announce(row[1], id, name) end
 end`,
 
-  /** Session; for each row: name, token, successor. */
+  /** ARGV: session; for each row: name, token, successor. */
   free: `${timed}
 local id, freed = arg(), {}
 for i = 4, #KEYS do
@@ -120,7 +120,7 @@ for i = 4, #KEYS do
 end
 return freed`,
 
-  /** Name, token, session, metadata. */
+  /** ARGV: name, token, session, metadata. */
   publish: `${common}
 local row, name, token, id = read(KEYS[4]), arg(), arg(), arg()
 if row[1] ~= token or row[2] ~= id then return 0 end
@@ -145,7 +145,7 @@ for i = 5, #KEYS do
 end
 return matches`,
 
-  /** For each row: name, token, session, holder, metadata. */
+  /** ARGV, for each row: name, token, session, holder, metadata. */
   put: `${common}
 for i = 4, #KEYS do
   local name, token, session, holder, metadata = arg(), arg(), arg(), arg(), arg()
@@ -153,7 +153,10 @@ for i = 4, #KEYS do
   if session == '' then announce('-', '-', name) end
 end`,
 
-  /** For each row: name, token. It deletes fields, because the documented user may only use commands for hashes. */
+  /**
+   * ARGV, for each row: name, token. It deletes fields rather than keys, because the documented ACL allows only hash
+   * commands.
+   */
   remove: `${common}
 for i = 4, #KEYS do
   local name, token = arg(), arg()
@@ -166,7 +169,7 @@ end`,
   /** The cursor. The last key is the index to read. */
   names: `return redis.call('HSCAN', KEYS[#KEYS], ARGV[4], 'COUNT', ${BATCH_MAX})`,
 
-  /** The time before which a session has to have ended. */
+  /** ARGV: the time before which a session must have ended. */
   purge: `${common}
 local before, sessions, left = tonumber(arg()), redis.call('HGETALL', KEYS[2]), ${BATCH_MAX}
 for i = 2, #sessions, 2 do

@@ -44,10 +44,10 @@ type SyncReply = readonly [
   rows: readonly RowReply[],
 ]
 
-/** Each connection finds out anew what its server allows. */
+/** Each connection detects its server's features again. */
 type Open = Connection & Features
 
-/** The standbys of further elections find out by themselves that a session has ended. */
+/** At most this many elections are announced. The standbys of any others notice the session's end by themselves. */
 const ANNOUNCED_MAX = 10_000
 
 const namesOf = (rows: readonly { readonly name: string }[]): string[] => rows.map(({ name }) => name)
@@ -79,7 +79,7 @@ export class RedisTable implements ElectionTable {
   }
 
   async create(formerScope: string | undefined, o: Call): Promise<void> {
-    // Not random, because tokens come from the clock and so continue after a start without data.
+    // The scope is not random, because tokens come from the clock and so keep increasing after a restart without data.
     const scope = `redis:${createHash('sha256').update(this.#prefix).digest('hex').slice(0, 16)}`
     await this.#run('create', [], [formerScope ?? scope], o)
   }
@@ -102,7 +102,7 @@ export class RedisTable implements ElectionTable {
     for (const { name, token, above, metadata } of bids) values.push(name, token, above, metadata)
     const [reply, outerInfo] = await this.#use(o, async (open) => {
       const answer = (await this.#send(open, 'sync', ordered, values)) as SyncReply | null
-      // After the script, so that no failover before it goes unnoticed. Observers do not depend on the identity.
+      // INFO comes after the script, so that no earlier failover goes unnoticed. Observers do not need the identity.
       const isNeeded = open.identity === 'command' && session !== undefined
       return [answer, isNeeded ? await open.command('INFO', 'replication') : undefined] as const
     })
@@ -200,7 +200,7 @@ export class RedisTable implements ElectionTable {
     values: readonly Value[],
   ): Promise<unknown> {
     let nowUs: number | null = null
-    // This time is a little old when the script runs, but never older than the start of the leader's own count.
+    // This time is slightly old when the script runs, but never earlier than the moment from which the leader counts.
     if (open.time === 'command' && isTimed(script)) {
       const [seconds, micros] = (await open.command('TIME')) as readonly unknown[]
       nowUs = Number(seconds) * 1_000_000 + Number(micros)

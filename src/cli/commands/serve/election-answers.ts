@@ -1,4 +1,7 @@
-/** What `serve` and `run` answer over HTTP about their election: who leads, whether this process is healthy, and metrics. */
+/**
+ * The HTTP responses of `serve` and `run` about their election: who leads, whether this process is healthy, and
+ * metrics.
+ */
 import type { Backend } from '../../../contract/backend.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
 import type { Election } from '../../../index.ts'
@@ -30,12 +33,12 @@ export interface ElectionAnswersOptions extends Pick<
   SettingValues,
   'exclusivity' | 'metadata' | 'livezTolerance' | 'compat'
 > {
-  /** The name of the command, for its answers. */
+  /** The command's name, which is included in its responses. */
   readonly command: string
   readonly access: HttpAccess
   readonly election: string
   readonly leaseMs: number
-  /** Null: this process only observes. */
+  /** Null if this process only observes. */
   readonly candidate: ViewedCandidate | null
   readonly backend: Backend
   readonly log: RunLog
@@ -45,14 +48,14 @@ export interface ElectionAnswersOptions extends Pick<
   readonly changed?: (state: ElectionJson['state']) => void
   /** Why the embedded peer of this process is not ready yet. */
   readonly peerProblem?: () => string | undefined
-  /** What the peers of an embedded cluster answer, for `/ui`. */
+  /** The status of an embedded cluster's peers, for `/ui`. */
   readonly report?: () => StatusReport | null
   /** Further metrics. */
   readonly metrics?: () => readonly MetricFamily[]
 }
 
 const STREAMS = { max: 64, keepAliveMs: 15_000 }
-/** Before the next attempt, if the backend refuses to be observed. */
+/** The delay before the next attempt if the backend refuses an observer. */
 const OBSERVE_AGAIN_MS = 5000
 
 export class ElectionAnswers {
@@ -99,14 +102,14 @@ export class ElectionAnswers {
       ready: () => this.#notReady(),
       metrics: () => this.#metrics(),
       overview: () => this.#overview(),
-      // Every leadership of the library takes such requests, but its type for programs does not say so.
+      // Every leadership has `requestHandover`, although the public type omits it.
       operated: { backend, election, own: () => this.#election?.leadership as OwnLeadership | undefined },
       failed: (error) => log.warn('http', error instanceof Error ? String(error.stack) : String(error)),
     })
     return this.#server
   }
 
-  /** Follows the election until `stop` aborts. A leadership goes on even if the backend refuses to be observed. */
+  /** Observes the election until `stop` aborts. A leadership continues even if the backend refuses an observer. */
   async observe(election: Election): Promise<void> {
     const { stop: signal, log, backend, candidate, election: name } = this.#options
     this.#election = election
@@ -117,7 +120,8 @@ export class ElectionAnswers {
           this.#view.observe(state)
           this.#stored.sawState(state.type === 'led')
           this.publish()
-          // A candidate reports its own failures, and the quorum watch those of peers.
+          // Only a pure observer reports here. A candidate reports its own failures, and the quorum watch reports those
+          // of peers.
           if (state.type === 'unknown' && candidate === null && !hasStatus(backend))
             backend.env.report({ during: `observing '${name}'`, error: state.cause })
         }
@@ -130,7 +134,7 @@ export class ElectionAnswers {
     }
   }
 
-  /** Call it when the candidate starts or stops leading. */
+  /** Call this when the candidate starts or stops leading. */
   publish(): void {
     const { command, changed } = this.#options
     this.#liveness.update(this.#facts())
@@ -140,7 +144,7 @@ export class ElectionAnswers {
     this.refresh()
   }
 
-  /** Call it when the peers have answered. */
+  /** Call this when the peers have reported their status. */
   refresh(): void {
     this.#server?.refresh()
   }
@@ -162,7 +166,7 @@ export class ElectionAnswers {
 
   #record(): void {
     const { at, election: name, state, leader, candidate } = this.#view.news()
-    // This candidate calls `publish` when it starts to lead.
+    // If this candidate leads, it has only just started, because it calls `publish` at that moment.
     const heldMs = candidate?.leads === true ? 0 : null
     this.#history.update([{ name, state, leader, heldMs }], at)
   }
@@ -213,7 +217,7 @@ export class ElectionAnswers {
     return problem && `election '${this.#options.election}': ${problem}`
   }
 
-  /** It does not depend on who leads. Otherwise a rolling update would wait for itself. */
+  /** Readiness does not depend on who leads, or a rolling update would wait for itself. */
   #notReady(): string | undefined {
     if (this.#options.stop.aborted) return 'it is stopping'
     return this.#view.isKnown ? this.#options.peerProblem?.() : 'the backend has not answered yet'
