@@ -23,8 +23,10 @@ interface Documented {
 }
 
 const { storeDriver, capabilities } = await documentedExample<Documented>('reference/custom-backend')
-const claim = 'with a memo, a tick of a job runs once, and its record outlives the replicas'
-const skip = [{ case: claim, reason: 'it has no memo' }]
+const skip = [
+  'with a memo, a tick of a job runs once, and its record outlives the replicas',
+  'with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried',
+].map((claim) => ({ case: claim, reason: 'it has no memo' }))
 const skipped = [
   'it has no memo',
   'no evidence here: it frees an election by expiry alone',

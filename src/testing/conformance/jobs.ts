@@ -30,7 +30,10 @@ const unless = ({ guarantee }: Scene['capabilities']): string | undefined =>
 async function replica(scene: Scene, id: string): Promise<Jobs | undefined> {
   const { exclusivity, leaseMs } = scene
   const backend = await scene.process(id)
-  if (backend.memo === undefined) return undefined
+  if (backend.memo === undefined) {
+    scene.skipReason = 'it has no memo'
+    return undefined
+  }
   // Loaded here, so that importing the test kit does not load croner.
   const { createJobs } = await import('../../jobs/index.ts')
   return createJobs({ name: ELECTION, backend, exclusivity, leaseMs, candidate: { id }, logger: SILENT })
@@ -46,10 +49,7 @@ export const jobs = theme('jobs', ({ it, when }) => {
           runs.push(tick)
         })
       const [a, b] = [await replica(scene, 'a'), await replica(scene, 'b')]
-      if (a === undefined || b === undefined) {
-        scene.skipReason = 'it has no memo'
-        return
-      }
+      if (a === undefined || b === undefined) return
       for (const tick of [1, 2])
         await scene.outcome(`tick ${tick}`, Promise.all([ask(a, tick), ask(b, tick)]))
       await scene.outcome('both end', Promise.all([a.close(), b.close()]))

@@ -182,6 +182,7 @@ export const contractFaults: Readonly<Record<string, FaultyBackend>> = {
     caughtBy: [
       'a tick of a schedule runs once, whoever leads and whatever ends',
       'with a memo, a tick of a job runs once, and its record outlives the replicas',
+      'with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried',
     ],
     memo: () => {
       let text: string | null = null
