@@ -282,7 +282,7 @@ describe('addresses', () => {
       'user is absent',
       'prefix is',
       "'go' or 'etcd3'",
-      'other is',
+      "unknown option 'other'",
     ])
       expect(error.message).toContain(part)
     expect(error.message).not.toContain('hunter2')
