@@ -188,6 +188,20 @@ describe('pause()', () => {
     expect(world.runs.map(({ attempt }) => attempt)).toEqual([1, 1, 2])
   })
 
+  test('rules out repeating an interrupted run, also after resume()', async () => {
+    const world = worldBeforeThree()
+    const [a, b] = ['a', 'b'].map((id) => startNightly(world, id, slow, { onInterrupted: 'repeat' }))
+    await passUntil(world, THREE + 1000)
+    await world.settle(b!.jobs.pause('report'))
+    a!.kill()
+    await world.pass(MINUTE_MS)
+    await world.settle(b!.jobs.resume('report'))
+    startNightly(world, 'c', slow, { onInterrupted: 'repeat' })
+    await world.pass(MINUTE_MS)
+    expect(world.runs).toHaveLength(1)
+    expect(await recordIn(world, b!)).toMatchObject({ outcome: 'interrupted', attempt: 1 })
+  })
+
   test("ends at once although the operator's clock is ahead", async () => {
     const world = testWorld()
     startFrequent(world, 'a')

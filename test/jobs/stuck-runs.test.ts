@@ -138,6 +138,7 @@ describe('work that follows its signal', () => {
     await world.settle(b!.jobs.cancel('report'))
     await world.pass(MINUTE_MS)
     expect(world.runs).toHaveLength(1)
+    expect(await recordIn(world, b!)).toMatchObject({ outcome: 'interrupted', attempt: 1 })
   })
 
   test('is interrupted by resign, and the record says why', async () => {
