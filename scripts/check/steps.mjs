@@ -17,7 +17,7 @@ export const root = resolve(import.meta.dirname, '../..')
 
 /** Long tests that take much time and rarely find anything. They run every night instead of on every push. */
 const SLOW = [
-  /^simulator\/(explore\/|compare\/|mutants\/|variants\/|core\/|paxos\/scale|drift|evaluations)/,
+  /^simulator\/(explore\/|compare\/|mutants\/score|variants\/|core\/|paxos\/scale|drift|evaluations)/,
   /^src\/(backends\/paxos\/cost|cluster\/discovery\/replica)\./,
   /^test\/bench\//,
   /^test\/cli\/(classic-bully|compare|demo-live|playground|simulate|simulate-violation)\./,
