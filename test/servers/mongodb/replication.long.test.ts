@@ -19,6 +19,17 @@ async function secondaries(): Promise<MongoServers['members']> {
   return servers.members.filter((member) => member !== primary)
 }
 
+it('asks for a majority in every write, even if the client is set to w=1', async () => {
+  const client = await new MongoClient(servers.url, { w: 1, monitorCommands: true }).connect()
+  onTestFinished(() => client.close())
+  const concerns = new Set<unknown>()
+  client.on('commandStarted', ({ commandName, command }) => {
+    if (['update', 'findAndModify', 'delete'].includes(commandName)) concerns.add(command['writeConcern']?.w)
+  })
+  await (await candidate('writer', { database: client, prefix: 'concern' }).campaign()).resign()
+  expect([...concerns]).toEqual(['majority'])
+})
+
 it('elects nobody by a write that only the primary has, even if the URL asks for w=1', async () => {
   const options = {
     database: `${servers.url}?w=1&readPreference=secondary`,

@@ -61,7 +61,7 @@ describe('with the election in the same database', () => {
     const first = candidate(name, elector)
     const statement = sleepIn(await checked(beside, fenceOf(await first.campaign()), writer))
     await server.run(`DELETE FROM mandate_session WHERE candidate = '${first.candidateId}'`)
-    await candidate(name, elector).campaign()
+    await candidate(name, elector).campaign({ signal: AbortSignal.timeout(30_000) })
     expect(await statement).toMatchObject(ENDED)
   })
 
