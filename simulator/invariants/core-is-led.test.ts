@@ -62,4 +62,22 @@ describe('core-is-led', () => {
       /b leads term 4 at 20000, after a; the core \(a, b\)/,
     )
   })
+
+  it('waits for a successor if a leader outside of the core crashes, but not anew for each later crash', () => {
+    const outsideLeader = (isReplaced: boolean) => (story: Story) => {
+      const [a, , c] = [story.process('a'), story.process('b'), story.process('c')]
+      story.heals(['a', 'b'])
+      c.leads(3)
+      story.passes(20_000)
+      c.crashes()
+      story.passes(1_000)
+      if (isReplaced) a.leads(4)
+      story.passes(20_000)
+      c.startsAgain()
+      c.crashes()
+      if (isReplaced) beat(a, 4)
+    }
+    expect(judge(coreIsLed, outsideLeader(true))).toBe(1)
+    expect(() => judge(coreIsLed, outsideLeader(false))).toThrow(/whole since 20000 and has no leader/)
+  })
 })

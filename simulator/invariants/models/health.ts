@@ -1,6 +1,6 @@
 /**
- * The time since which the core is whole. Every claim about time counts from the last fault in the core. Faults outside
- * of it don't matter.
+ * The time since which the core is whole. Every claim about time counts from the last fault in the core or in the Raft
+ * leader. Other faults don't matter.
  *
  * The Raft leader may be outside of the core, if a majority can reach it. Some members of the core may then be unable
  * to reach it, as with any Raft, and only the leader itself is certain (`core-is-led`). Engines without a log have no
@@ -15,7 +15,7 @@ export class Health extends Model {
   since: number | null = null
   core: ReadonlySet<string> = new Set()
   /** The leader of the highest term. */
-  #leader: { readonly process: string; readonly term: number } | null = null
+  #leader: { readonly process: string; readonly run: number; readonly term: number } | null = null
   /** The running processes, with their runs. */
   readonly #running = new Map<string, number>()
   readonly #hasLeader: boolean
@@ -61,7 +61,8 @@ export class Health extends Model {
       default:
         return
     }
-    if (this.since !== null && this.core.has(event.process)) this.since = event.at
+    const isLeader = event.process === this.#leader?.process && event.run === this.#leader.run
+    if (this.since !== null && (isLeader || this.core.has(event.process))) this.since = event.at
   }
 }
 
