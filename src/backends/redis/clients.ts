@@ -18,7 +18,7 @@ import {
   sentinelsFrom,
   subscribeToSentinels,
 } from './sentinels.ts'
-import { isRedisError, unlessRefused } from './failures.ts'
+import { isRedisError } from './failures.ts'
 import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 
 /** `Redis` or `Cluster` of the package `ioredis`. */
@@ -205,8 +205,16 @@ interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSub
   readonly hasMoved: () => boolean
 }
 
-const isAllowed = async (request: unknown): Promise<boolean> =>
-  (await unlessRefused(Promise.resolve(request).then(() => true))) ?? false
+/** Without a subscription the backend polls. Redis 8 also refuses one while its memory is full. */
+async function hasSubscribed(request: Promise<unknown>): Promise<boolean> {
+  try {
+    await request
+    return true
+  } catch (error) {
+    if (isRedisError(error, 'no-permission', 'refused', 'memory-full')) return false
+    throw error
+  }
+}
 
 type Open = <G extends Client>(client: G) => Promise<G>
 
@@ -266,7 +274,7 @@ async function overIoRedis(
   )
     throw new Error('the sentinels have named another master in the meantime')
   ears.on('message', (_channel: string, election: string) => heard(election))
-  const isSubscribed = await isAllowed(ears.subscribe(channel))
+  const isSubscribed = await hasSubscribed(ears.subscribe(channel))
   const hasMoved = (): boolean => ownerNow() !== owner
   return {
     ears,
@@ -308,7 +316,7 @@ async function overNodeRedis(
     throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
   const node = owner === undefined ? commands : await clientOfNode(commands, owner)
   const ears = await open((node ?? commands).duplicate())
-  const isSubscribed = await isAllowed(ears.subscribe(channel, heard))
+  const isSubscribed = await hasSubscribed(ears.subscribe(channel, heard))
   // The application may have configured its client to return buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id

@@ -12,6 +12,7 @@ const CONDITIONS = {
   // The reply to a command that the server does not offer. Limits and outages use the same code, so they are excluded.
   refused: /^ERR(?!.*(max |limit|READONLY|CLUSTERDOWN|NOREPLICAS))/,
   'read-only': /READONLY/,
+  'memory-full': /\bOOM /,
   'no-replicas': /NOREPLICAS/,
   'cluster-down': /CLUSTERDOWN/,
   redirected: /MOVED|ASK /,

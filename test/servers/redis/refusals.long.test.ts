@@ -4,6 +4,7 @@ import type { Backend, BackgroundFailure } from '../../../src/contract/backend.t
 import { redis } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { eventually } from '../../integration/loopback.ts'
+import { rewritingProxy } from '../hosted-profile.ts'
 import { RedisServer } from '../redis.ts'
 
 const open: { close(): Promise<unknown> }[] = []
@@ -123,4 +124,17 @@ it('says once why nobody wins after the start of the server', async () => {
 it('names Sentinel if the URL leads to one', async () => {
   const { url } = await serverWith('--sentinel')
   await expect(campaignAt(url)).rejects.toThrow('this server is a sentinel')
+})
+
+it('elects and hands over if a full memory refuses SUBSCRIBE, as in Redis 8', async () => {
+  const server = await serverWith('--maxmemory', '100kb')
+  // Every version refuses INCR while its memory is full.
+  const address = await rewritingProxy(server.address, (sent) =>
+    sent.replace(/\$9\r\nsubscribe/i, '$4\r\nincr'),
+  )
+  const candidate = () => createElection({ name: 'billing', backend: backendAt(`redis://${address}`, 1000) })
+  const first = await candidate().campaign()
+  const second = candidate().campaign()
+  await first.resign()
+  expect((await second).token).toBeGreaterThan(first.token)
 })
