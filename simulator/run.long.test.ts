@@ -2,6 +2,8 @@ import { expect, test } from 'vitest'
 import { runSeed } from './run.ts'
 import { protocols } from './sweep/level.ts'
 
+const exitListeners = process.listenerCount('exit')
+
 test.each(protocols)('one seed of %s gives the same run twice, event by event', async (protocol) => {
   for (const seed of ['1', '2']) {
     const traces: string[][] = [[], []]
@@ -20,4 +22,9 @@ test('different seeds give different runs', async () => {
   const hashes = new Set<string>()
   for (const seed of ['1', '2', '3']) hashes.add((await runSeed(seed, { simulatedMs: 2000 })).traceHash)
   expect(hashes.size).toBe(3)
+})
+
+test('leaves no leadership in the care of the real process, which would keep its world alive', async () => {
+  for (const seed of ['1', '2', '3']) await runSeed(seed, { simulatedMs: 10_000 })
+  expect(process.listenerCount('exit')).toBe(exitListeners)
 })

@@ -186,6 +186,8 @@ export class Place {
       backend,
       exclusivity: plan.exclusivity,
       leaseMs: plan.leaseMs,
+      // The real process would otherwise keep each crashed leadership, and its whole world, until it exits.
+      releaseOnExit: false,
       logger: false,
       candidate: {
         id: plan.candidate,
