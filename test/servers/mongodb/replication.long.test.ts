@@ -19,8 +19,8 @@ async function secondaries(): Promise<MongoServers['members']> {
   return servers.members.filter((member) => member !== primary)
 }
 
-it('asks for a majority in every write, even if the client is set to w=1', async () => {
-  const client = await new MongoClient(servers.url, { w: 1, monitorCommands: true }).connect()
+it('asks for a majority in every write, even if the client has w=1', async () => {
+  const client = await new MongoClient(`${servers.url}?w=1`, { monitorCommands: true }).connect()
   onTestFinished(() => client.close())
   const concerns = new Set<unknown>()
   client.on('commandStarted', ({ commandName, command }) => {
