@@ -50,6 +50,11 @@ export function playOnMongo(start: () => Promise<MongoServers>): void {
         case: 'the lease of a grant counts from before the request was sent, not from the answer',
         reason: 'a win takes three round trips, so at a fifth of the lease each the session expires first',
       },
+      {
+        case: 'a renewal that was long on its way never takes a deadline back',
+        reason:
+          'the pool may open a connection for any renewal, and two such round trips exceed its time limit',
+      },
     ],
     isRequest: (piece) => piece.includes('writeConcern'),
   })
