@@ -24,7 +24,7 @@ test('different seeds give different runs', async () => {
   expect(hashes.size).toBe(3)
 })
 
-test('leaves no leadership in the care of the real process, which would keep its world alive', async () => {
+test('leaves no exit listener behind, which would keep finished runs in memory', async () => {
   for (const seed of ['1', '2', '3']) await runSeed(seed, { simulatedMs: 10_000 })
   expect(process.listenerCount('exit')).toBe(exitListeners)
 })

@@ -63,7 +63,7 @@ describe('core-is-led', () => {
     )
   })
 
-  it('waits for a successor if a leader outside of the core crashes, but not anew for each later crash', () => {
+  it('restarts the time limit only once if a leader outside the core keeps crashing', () => {
     const outsideLeader = (isReplaced: boolean) => (story: Story) => {
       const [a, , c] = [story.process('a'), story.process('b'), story.process('c')]
       story.heals(['a', 'b'])

@@ -12,7 +12,7 @@ const OUTDATED = /: error TS(2304|2305|2339|2551|2552|2554|2724|18004):/
 
 /** Compiles each bug as a copy beside its source file, so that one run of the compiler checks all of them. */
 function outdatedLines(mutants: readonly Mutant[]): string[] {
-  // Inside the clone, where the compiler finds the packages.
+  // The folder is inside the clone, so that the compiler finds node_modules.
   mkdirSync(join(root, '.cache'), { recursive: true })
   const folder = mkdtempSync(join(root, '.cache/planted-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -29,7 +29,7 @@ function outdatedLines(mutants: readonly Mutant[]): string[] {
   return stdout.split('\n').filter((line) => OUTDATED.test(line))
 }
 
-it('finds no unknown name in any planted bug, except in one that is outdated on purpose', () => {
+it('planted bugs use only names that exist, and an outdated one is reported', () => {
   const mutants = readMutants(join(root, 'mutants'))
   const outdated = { ...mutants[0]!, name: 'outdated', replace: `${mutants[0]!.find}renamedLongAgo()\n` }
   expect(outdatedLines([...mutants, outdated])).toEqual([expect.stringMatching(/outdated.*'renamedLongAgo'/)])

@@ -12,7 +12,7 @@ describe('mayBegin', () => {
     expect(mayBegin(TICK - 1, interrupted, true)).toBe(false)
   })
 
-  test('repeats an interrupted tick only on request, and only until it is paused or cancelled', () => {
+  test('repeats an interrupted tick only with `repeat`, and never after a pause or cancellation', () => {
     expect(mayBegin(TICK, interrupted, true)).toBe(true)
     expect(mayBegin(TICK, interrupted, false)).toBe(false)
     expect(mayBegin(TICK, withoutFurtherAttempts(interrupted, 'tick'), true)).toBe(false)

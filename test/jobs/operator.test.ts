@@ -188,7 +188,7 @@ describe('pause()', () => {
     expect(world.runs.map(({ attempt }) => attempt)).toEqual([1, 1, 2])
   })
 
-  test('rules out repeating an interrupted run, also after resume()', async () => {
+  test('keeps an interrupted run from being repeated, even after resume()', async () => {
     const world = worldBeforeThree()
     const [a, b] = ['a', 'b'].map((id) => startNightly(world, id, slow, { onInterrupted: 'repeat' }))
     await passUntil(world, THREE + 1000)

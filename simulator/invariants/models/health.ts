@@ -1,6 +1,6 @@
 /**
- * The time since which the core is whole. Every claim about time counts from the last fault in the core or in the Raft
- * leader. Other faults don't matter.
+ * Tracks how long the core has been healthy. The time limits of all liveness checks start at the last fault of a core
+ * member or of the Raft leader. Faults of other processes are ignored.
  *
  * The Raft leader may be outside of the core, if a majority can reach it. Some members of the core may then be unable
  * to reach it, as with any Raft, and only the leader itself is certain (`core-is-led`). Engines without a log have no

@@ -205,7 +205,7 @@ interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSub
   readonly hasMoved: () => boolean
 }
 
-/** Without a subscription the backend polls. Redis 8 also refuses one while its memory is full. */
+/** False if the server refuses SUBSCRIBE, as Redis 8 does when its memory is full. The backend then polls. */
 async function hasSubscribed(request: Promise<unknown>): Promise<boolean> {
   try {
     await request

@@ -126,9 +126,9 @@ it('names Sentinel if the URL leads to one', async () => {
   await expect(campaignAt(url)).rejects.toThrow('this server is a sentinel')
 })
 
-it('elects and hands over if a full memory refuses SUBSCRIBE, as in Redis 8', async () => {
+it('elects and hands over if the server is out of memory and refuses SUBSCRIBE', async () => {
   const server = await serverWith('--maxmemory', '100kb')
-  // Every version refuses INCR while its memory is full.
+  // Older versions accept SUBSCRIBE, so the proxy sends INCR instead, which gets the same OOM error.
   const address = await rewritingProxy(server.address, (sent) =>
     sent.replace(/\$9\r\nsubscribe/i, '$4\r\nincr'),
   )
