@@ -1,4 +1,3 @@
-import { join } from 'node:path'
 import { expect, it } from 'vitest'
 import { cloneRoot } from '../mutants/mutant.ts'
 import { Program } from '../mutants/program.ts'
@@ -17,7 +16,7 @@ it.each([
   ['expired-by-one-withdrawal', /expire-needs-majority/],
   ['keepalive-acknowledged-after-withdrawal', /no-support-after-withdrawal/],
 ])('seeds of the Raft core see the planted bug %s', async (name, invariant) => {
-  const program = new Program(root, undefined, join(root, `mutants/${name}.diff`))
+  const program = new Program(root, undefined, name)
   const { sight } = await program.play({ ...seeds, seeds: 200 }, LIMIT_MS)
   expect(sight?.invariant).toMatch(invariant)
 })

@@ -1,7 +1,8 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { transformSync } from 'rolldown/utils'
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { cloneRoot, plant, readMutants, type Mutant } from './mutant.ts'
 
 const root = cloneRoot()
@@ -17,6 +18,30 @@ describe('every planted bug', () => {
     expect(claim).toMatch(/^\w.{20,}\.$/)
     expect(source).toMatch(/\w{3,}/)
     expect(test === null || existsSync(join(root, test))).toBe(true)
+  })
+})
+
+describe('the file of an area', () => {
+  const entry = (name: string): string =>
+    `## ${name}\nclaim: c\nsource: s\n\n--- src/a.ts\n kept\n-old\n+new\n`
+  const read = (text: string): Mutant[] => {
+    const folder = mkdtempSync(join(tmpdir(), 'mandate-planted-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    writeFileSync(join(folder, 'area.diff'), text)
+    return readMutants(folder)
+  }
+
+  it('holds several bugs, and the empty line between them belongs to neither', () => {
+    const change = { find: 'kept\nold\n', replace: 'kept\nnew\n' }
+    expect(read(`${entry('one')}\n${entry('two')}`)).toMatchObject([
+      { name: 'one', ...change },
+      { name: 'two', ...change },
+    ])
+  })
+
+  it('is refused if a name is used twice, or a bug has another format', () => {
+    expect(() => read(`${entry('one')}\n${entry('one')}`)).toThrow(/'one'.*the same name/)
+    expect(() => read(`${entry('one')}\n## two\nclaim: c\n`)).toThrow(/'two'.*not in the format/)
   })
 })
 
@@ -36,6 +61,6 @@ describe('a planted bug', () => {
   })
 
   it.each(['nothing', 'one\none\n'])('is refused by name when its lines are not there once: %j', (code) => {
-    expect(() => plant(mutant, code)).toThrow(/mutants\/example\.diff does not fit/)
+    expect(() => plant(mutant, code)).toThrow(/'example' in mutants\/ does not fit/)
   })
 })

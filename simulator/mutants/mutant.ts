@@ -1,15 +1,15 @@
 /**
- * Planted bugs. Each file in `mutants/` changes one source file, as a diff without line numbers. It names the claim
- * that it breaks, the source from which the bug is known, and the test file that fails. A process with the path of such
- * a file in `MANDATE_PLANTED_BUG` runs with the bug.
+ * Planted bugs. `mutants/` has a file for each area, in which every bug begins with a line `## name`. A bug changes one
+ * source file, as a diff without line numbers. It names the claim that it breaks, the source from which it is known, and
+ * the test file that fails. A process with the name of a bug in `MANDATE_PLANTED_BUG` runs with that bug.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
-import { basename, dirname, join } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { MandateError } from '../../src/errors.ts'
 
 export interface Mutant {
-  /** The name of its file. */
+  /** Unique among all areas. */
   readonly name: string
   /** The sentence that the bug makes false. */
   readonly claim: string
@@ -26,7 +26,7 @@ export interface Mutant {
 }
 
 const FORMAT =
-  /^claim: (?<claim>.+)\nsource: (?<source>.+)\n(?:test: (?<test>.+)\n)?(?:case: (?<case>.+)\n)?\n--- src\/(?<file>.+)\n(?<lines>(?:(?:[ +-].*)?\n)+)$/
+  /^## \S+\nclaim: (?<claim>.+)\nsource: (?<source>.+)\n(?:test: (?<test>.+)\n)?(?:case: (?<case>.+)\n)?\n--- src\/(?<file>.+)\n(?<lines>(?:(?:[ +-].*)?\n)+)$/
 
 /** The folder of `package.json`. @throws UNSUPPORTED outside of a clone that was built */
 export function cloneRoot(folder = import.meta.dirname): string {
@@ -40,15 +40,39 @@ export function cloneRoot(folder = import.meta.dirname): string {
   )
 }
 
+/** @throws INVALID_OPTIONS for a bug in another format, or a name that is used twice */
 export function readMutants(folder: string): Mutant[] {
-  return readdirSync(folder)
+  const mutants = readdirSync(folder)
     .toSorted()
-    .map((file) => readMutant(join(folder, file)))
+    .flatMap((file) => readFileSync(join(folder, file), 'utf8').split(/(?<=\n)\n?(?=## )/))
+    .map(parseMutant)
+  const names = mutants.map(({ name }) => name)
+  const repeated = mutants.find(({ name }, at) => names.indexOf(name) !== at)
+  if (repeated !== undefined) throw misfit(repeated, 'another bug has the same name')
+  return mutants
 }
 
-/** @throws INVALID_OPTIONS for a file in another format */
-export function readMutant(path: string): Mutant {
-  const name = basename(path, '.diff')
+/**
+ * Reads the bug with this name from `mutants/`. For a bug in another folder, pass `/that/folder/name`.
+ * @throws INVALID_OPTIONS if there is no such bug
+ */
+export function readMutant(bug: string): Mutant {
+  const path = resolve(cloneRoot(), 'mutants', bug)
+  return mutantNamed(readMutants(dirname(path)), basename(path))
+}
+
+/** @throws INVALID_OPTIONS if none of `mutants` has this name */
+export function mutantNamed(mutants: readonly Mutant[], name: string): Mutant {
+  const mutant = mutants.find((one) => one.name === name)
+  if (mutant !== undefined) return mutant
+  throw new MandateError(
+    'INVALID_OPTIONS',
+    `There is no planted bug '${name}'; the folder mutants/ holds them.`,
+    { option: 'only', value: name, expected: 'names of bugs in mutants/' },
+  )
+}
+
+function parseMutant(entry: string): Mutant {
   const {
     claim = '',
     source = '',
@@ -56,7 +80,8 @@ export function readMutant(path: string): Mutant {
     case: testCase,
     file = '',
     lines = '',
-  } = FORMAT.exec(readFileSync(path, 'utf8'))?.groups ?? {}
+  } = FORMAT.exec(entry)?.groups ?? {}
+  const name = entry.slice(0, entry.indexOf('\n')).replace('## ', '')
   const textOf = (removed: '+' | '-'): string =>
     lines.replaceAll(/^(.?)(.*\n)/gm, (_, sign, text) => (sign === removed ? '' : text))
   const mutant = { name, claim, source, test, case: testCase, file, find: textOf('+'), replace: textOf('-') }
@@ -64,16 +89,16 @@ export function readMutant(path: string): Mutant {
   return mutant
 }
 
-/** The arguments with which Node.js loads modules of `dist/` with the bug, if there is one. `path`: its file. */
+/** The arguments with which Node.js loads modules of `dist/` with the bug, if one is named. */
 export function withBug(
   root: string,
-  path?: string,
+  bug?: string,
 ): { readonly args: readonly string[]; readonly env: NodeJS.ProcessEnv } {
-  if (path === undefined) return { args: [], env: process.env }
+  if (bug === undefined) return { args: [], env: process.env }
   const loader = JSON.stringify(pathToFileURL(join(root, 'dist/simulator/mutants/loader.js')))
   const register = `import { register } from 'node:module'; register(${loader})`
   const args = ['--import', `data:text/javascript,${encodeURIComponent(register)}`]
-  return { args, env: { ...process.env, MANDATE_PLANTED_BUG: path } }
+  return { args, env: { ...process.env, MANDATE_PLANTED_BUG: bug } }
 }
 
 /** Returns `code` with the bug. @throws INVALID_OPTIONS if the lines to change don't occur exactly once */
@@ -88,7 +113,7 @@ export function plant(mutant: Mutant, code: string): string {
 function misfit({ name, file }: Mutant, problem: string): MandateError<'INVALID_OPTIONS'> {
   return new MandateError(
     'INVALID_OPTIONS',
-    `The planted bug mutants/${name}.diff does not fit src/${file}: ${problem}. Bring it up to date with the code.`,
-    { option: `mutants/${name}.diff`, value: file, expected: 'lines that occur exactly once in the file' },
+    `The planted bug '${name}' in mutants/ does not fit src/${file}: ${problem}. Bring it up to date with the code.`,
+    { option: name, value: file, expected: 'lines that occur exactly once in the file' },
   )
 }

@@ -34,7 +34,7 @@ export class Program {
   readonly #signal: AbortSignal | undefined
   readonly #node: ReturnType<typeof withBug>
 
-  /** `bug`: the path of its file. */
+  /** `bug` is the name of the bug to plant. */
   constructor(root: string, signal?: AbortSignal, bug?: string) {
     this.#root = root
     this.#signal = signal

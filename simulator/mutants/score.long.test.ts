@@ -13,17 +13,15 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const line = '  return leaseMs * (1 - bounds.maxClockDrift) - bounds.tickMs'
 const bugs = {
-  harmless: `${line} // as it was`,
-  harmful: '  return leaseMs * 2',
   fatal: "  return leaseMs\n+}\n+throw new Error('not today')\n+{",
+  harmful: '  return leaseMs * 2',
+  harmless: `${line} // as it was`,
 }
-for (const [name, replacement] of Object.entries(bugs)) {
-  const head = 'claim: Nothing is broken.\nsource: this test\ntest: src/lease/deadline.test.ts\n'
-  writeFileSync(
-    join(folder, `${name}.diff`),
-    `${head}\n--- src/lease/deadline.ts\n-${line}\n+${replacement}\n`,
-  )
-}
+const entries = Object.entries(bugs).map(([name, replacement]) => {
+  const head = `## ${name}\nclaim: Nothing is broken.\nsource: this test\ntest: src/lease/deadline.test.ts\n`
+  return `${head}\n--- src/lease/deadline.ts\n-${line}\n+${replacement}\n`
+})
+writeFileSync(join(folder, 'lease.diff'), entries.join('\n'))
 
 it('reports which planted bugs are detected, and by which test or seed', async () => {
   const lines: string[] = []
@@ -56,7 +54,8 @@ it('continues a recorded run, and plants again what was missed', async () => {
 it('refuses to judge a bug whose test needs a server that is missing', async () => {
   const other = mkdtempSync(join(tmpdir(), 'mandate-planted-'))
   onTestFinished(() => rmSync(other, { recursive: true }))
-  const head = 'claim: Nothing is broken.\nsource: this test\ntest: test/servers/absent/a.long.test.ts\n'
+  const head =
+    '## bug\nclaim: Nothing is broken.\nsource: this test\ntest: test/servers/absent/a.long.test.ts\n'
   writeFileSync(join(other, 'bug.diff'), `${head}\n--- src/lease/deadline.ts\n-${line}\n`)
   await expect(scoreMutants({ folder: other })).rejects.toThrow('npm run servers absent')
 })

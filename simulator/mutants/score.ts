@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process'
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { MandateError } from '../../src/errors.ts'
-import { cloneRoot, readMutants, type Mutant } from './mutant.ts'
+import { cloneRoot, mutantNamed, readMutants, type Mutant } from './mutant.ts'
 import { Program, type Sight } from './program.ts'
 import { ScoreRecord } from './record.ts'
 import { worldOf } from './seeds.ts'
@@ -86,12 +86,13 @@ export async function scoreMutants(options: ScoreOptions = {}): Promise<ScoreRep
   } = options
   const root = cloneRoot()
   const folder = options.folder ?? join(root, 'mutants')
-  const mutants = chosen(readMutants(folder), options.only)
+  const all = readMutants(folder)
+  const mutants = options.only?.map((name) => mutantNamed(all, name)) ?? all
   requireServers(root, mutants)
   const record = options.record === undefined ? undefined : new ScoreRecord<MutantScore>(root, options.record)
   const plant = async (mutant: Mutant): Promise<MutantScore> => {
     const beganAt = performance.now()
-    const program = new Program(root, signal, join(folder, `${mutant.name}.diff`))
+    const program = new Program(root, signal, join(folder, mutant.name))
     const test = mutant.test === null ? null : await failingTest(program, mutant.test, mutant.case)
     const order = { world: worldOf(mutant.file), firstSeed, seeds }
     const { tried, sight } =
@@ -168,16 +169,6 @@ function requireServers(root: string, mutants: readonly Mutant[]): void {
     'UNSUPPORTED',
     `The tests of some planted bugs need servers that are not here. Run: npm run servers ${missing}`,
     { feature: 'simulate --mutants' },
-  )
-}
-
-function chosen(mutants: readonly Mutant[], only: readonly string[] | undefined): readonly Mutant[] {
-  const unknown = only?.find((name) => !mutants.some((mutant) => mutant.name === name))
-  if (unknown === undefined) return mutants.filter(({ name }) => only?.includes(name) ?? true)
-  throw new MandateError(
-    'INVALID_OPTIONS',
-    `There is no planted bug '${unknown}'; the folder mutants/ holds them.`,
-    { option: 'only', value: unknown, expected: 'names of files in mutants/' },
   )
 }
 

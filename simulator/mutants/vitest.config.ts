@@ -4,8 +4,8 @@ import { defineConfig } from 'vitest/config'
 import { plant, readMutant } from './mutant.ts'
 
 const root = join(import.meta.dirname, '../..')
-const path = process.env['MANDATE_PLANTED_BUG']
-const mutant = path === undefined ? null : readMutant(path)
+const bug = process.env['MANDATE_PLANTED_BUG']
+const mutant = bug === undefined ? null : readMutant(bug)
 const planted = mutant && join(root, 'src', mutant.file)
 
 export default defineConfig({

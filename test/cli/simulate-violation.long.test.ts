@@ -12,7 +12,7 @@ import { decodeRun } from '../../simulator/plan/run-link.ts'
 
 const claim = 'durable-before-told'
 const root = cloneRoot()
-const program = withBug(root, join(root, 'mutants/vote-not-written.diff'))
+const program = withBug(root, 'vote-not-written')
 
 function simulate(args: readonly string[]): { status: number | null; stdout: string; stderr: string } {
   const main = join(root, 'dist/src/cli/main.js')
