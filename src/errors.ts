@@ -203,6 +203,18 @@ export function lastingCause(error: unknown): FailureKind | undefined {
   return lastingKinds.has(kind) || isTlsFailure(kind) ? kind : undefined
 }
 
+/** The chain of causes behind an error, outermost first. */
+export function causesOf(thrown: unknown): unknown[] {
+  const causes: unknown[] = []
+  for (
+    let error = thrown;
+    isError(error) && error.cause !== undefined && causes.length < CAUSES_MAX;
+    error = error.cause
+  )
+    causes.push(error.cause)
+  return causes
+}
+
 /** Returns the text of an error or any thrown object, or undefined if it has none. */
 export function textOfError(thrown: unknown): string | undefined {
   const { message, errors, code, cause } = Object(thrown) as Readonly<Record<string, unknown>>

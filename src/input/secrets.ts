@@ -94,6 +94,13 @@ export function hideSecrets(
   return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
 }
 
+const loginAtEnd = new RegExp(String.raw`(${login})(?!\d{1,5}\W)[^\s@]{1,500}$`, 'i')
+
+/** For an error read from the store. Releases up to 0.4.0 hid nothing, and may have cut it off within a password. */
+export function hideStoredSecrets(text: string): string {
+  return hideSecrets(text).replace(loginAtEnd, `$1${hidden}`)
+}
+
 /** Hides the values of secret settings. Settings may be nested, as in `options=password=x`. */
 function hideSettings(text: string): string {
   let shown = ''

@@ -1,8 +1,9 @@
 import type { BackgroundFailure } from '../contract/backend.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { isAbort } from '../election/run-work.ts'
-import { MandateError, messageOf } from '../errors.ts'
+import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
+import { storedError } from '../input/stored-error.ts'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { deferred } from '../waiting/deferred.ts'
 import type { JobSettings } from './options.ts'
@@ -132,7 +133,7 @@ export class Attempt {
       const mayRetry = settled !== undefined && !this.#reasons.has('cancelled')
       return { outcome: 'failed', endedAt, error: verdict.message, failure: { error: verdict }, mayRetry }
     }
-    const error = failure && messageOf(failure.error)
+    const error = failure && storedError(failure.error)
     // Work may have stopped early only if it could see the loss. Synchronous work that outlasted its lease is complete.
     if (this.run.reason !== undefined || this.run.wasFoundExpired) {
       const why = error ?? `the run was stopped because ${this.#why()}`

@@ -1,4 +1,5 @@
 /** The record of a job as users see it. */
+import { hideStoredSecrets } from '../input/secrets.ts'
 import { activePause, type JobControls } from './controls.ts'
 import { LANES, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
 
@@ -11,7 +12,7 @@ export interface JobHistoryEntry {
   readonly startedAt: number | null
   /** Null if the run never began, or if its process died. */
   readonly durationMs: number | null
-  /** The first 120 characters of the error's message. */
+  /** The error's message and its causes, without secrets, shortened to 120 characters. */
   readonly error: string | null
   /** Whether `trigger()` asked for the run. */
   readonly triggered: boolean
@@ -32,7 +33,7 @@ export interface JobRecord {
   readonly startedAt: number | null
   /** Null while the job runs, and if its process died. */
   readonly endedAt: number | null
-  /** The first 500 characters of the error's message, or why the run was stopped. */
+  /** Why the run was stopped, or the error's message and its causes, without secrets, shortened to 500 characters. */
   readonly error: string | null
   /** When the latest successful run ended. */
   readonly lastSuccessAt: number | null
@@ -69,7 +70,7 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
     attempt,
     startedAt,
     endedAt,
-    error,
+    error: error && hideStoredSecrets(error),
     lastSuccessAt,
     previousTick: triggered && stored.attempt > 0 ? stored.tick : stored.previousTick,
     nextTick,
@@ -84,5 +85,14 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
 
 function entryOf(row: HistoryRow): JobHistoryEntry {
   const [tick, outcome, replica, attempt, startedAt, durationMs, error, lane] = row
-  return { tick, outcome, replica, attempt, startedAt, durationMs, error, triggered: lane === 'trigger' }
+  return {
+    tick,
+    outcome,
+    replica,
+    attempt,
+    startedAt,
+    durationMs,
+    error: error && hideStoredSecrets(error),
+    triggered: lane === 'trigger',
+  }
 }

@@ -5,6 +5,7 @@
  * reads it. The optional fields are unknown to that release, which erases them whenever it records a tick.
  */
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
+import { storedError } from '../input/stored-error.ts'
 
 export const OUTCOMES = ['succeeded', 'failed', 'ended', 'interrupted', 'missed'] as const
 
@@ -87,7 +88,6 @@ export interface RunEnd {
 
 export const LANES: readonly Lane[] = ['tick', 'trigger']
 const HISTORY_LENGTH = 10
-const ERROR_LENGTH = 500
 const HISTORY_ERROR_LENGTH = 120
 
 const NO_RUN: StoredRun = {
@@ -155,7 +155,7 @@ export function withEnd(record: StoredJob, end: RunEnd, lane: Lane = 'tick'): St
   const ended = withChange(record, lane, {
     outcome,
     endedAt,
-    error: error?.slice(0, ERROR_LENGTH) ?? null,
+    error: error === undefined ? null : storedError(error),
     failures: outcome === 'failed' ? (failures ?? 0) + 1 : failures,
     handovers: isHandover ? (handovers ?? 0) + 1 : handovers,
     timeoutAt: undefined,
@@ -198,7 +198,7 @@ function withChange(record: StoredJob, lane: Lane, change: Partial<StoredRun>): 
 
 function withOutcome(record: StoredJob, lane: Lane, outcome: JobOutcome, count: number): StoredJob {
   const run = runIn(record, lane)
-  const error = run.error?.slice(0, HISTORY_ERROR_LENGTH) ?? null
+  const error = run.error && storedError(run.error, HISTORY_ERROR_LENGTH)
   const row: HistoryRow = [
     run.tick ?? 0,
     outcome,

@@ -1,4 +1,4 @@
-import { messageOf } from '../errors.ts'
+import { storedError } from '../input/stored-error.ts'
 import type { Clock } from '../seams/clock.ts'
 import { EXAMPLES_MAX } from './seat-report.ts'
 import type { KeyFailure } from './seat-report.ts'
@@ -12,7 +12,7 @@ const RECOVERED_MIN_MS = 10_000
 export const RECOVERED_MS = 60_000
 
 interface Streak {
-  readonly error: unknown
+  readonly error: string
   readonly failures: number
   readonly failedAtMs: number
   readonly proofMs: number
@@ -53,7 +53,13 @@ export class KeyFailures {
   failed(key: string, error: unknown, failures: number, durationMs: number): void {
     const proofMs = Math.min(RECOVERED_MS, Math.max(RECOVERED_MIN_MS, 2 * durationMs))
     const failedAtMs = this.#clock.monotonicMs()
-    this.#streaks.set(key, { error, failures, failedAtMs, proofMs, recoveredAtMs: Infinity })
+    this.#streaks.set(key, {
+      error: storedError(error),
+      failures,
+      failedAtMs,
+      proofMs,
+      recoveredAtMs: Infinity,
+    })
   }
 
   left(key: string): void {
@@ -72,7 +78,7 @@ export class KeyFailures {
       heldKeys,
       isRunning: heldKeys > 0 && 2 * this.#streaks.size <= heldKeys,
       failingKeys: failing.length,
-      examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error: messageOf(error) })),
+      examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error })),
       allFailedSinceMs: isBroken
         ? failing.reduce((oldestMs, [, { failedAtMs }]) => Math.min(oldestMs, failedAtMs), nowMs)
         : undefined,

@@ -1,6 +1,8 @@
 /** What a replica says about its keys in the metadata of its seat. This is a stored format. */
 import type { Metadata } from '../contract/backend.ts'
 import { printable } from '../input/control-characters.ts'
+import { hideStoredSecrets } from '../input/secrets.ts'
+import { errorInMetadata } from '../input/stored-error.ts'
 import { MEMBER } from './plan.ts'
 
 export const EXAMPLES_MAX = 3
@@ -31,7 +33,7 @@ export interface SeatReport {
 export function encodeSeat({ isRunning, failingKeys, examples, aside }: SeatReport): Metadata {
   const texts = examples.slice(0, EXAMPLES_MAX).flatMap(({ key, error }, at): [string, string][] => [
     [`key${at}`, shortened(key, KEY_LENGTH_MAX)],
-    [`error${at}`, shortened(error, ERROR_LENGTH_MAX)],
+    [`error${at}`, errorInMetadata(error, ERROR_LENGTH_MAX)],
   ])
   return {
     ...MEMBER,
@@ -46,7 +48,7 @@ export function decodeSeat(metadata: Metadata): SeatReport {
   const { running, failing = '', aside } = metadata
   const examples = Array.from({ length: EXAMPLES_MAX }, (_, at) => ({
     key: metadata[`key${at}`] ?? '',
-    error: metadata[`error${at}`] ?? '',
+    error: hideStoredSecrets(metadata[`error${at}`] ?? ''),
   }))
   return {
     isRunning: running === 'true',

@@ -34,7 +34,7 @@ describe('a tick', () => {
     expect(await world.settle(jobs.run('report', START, () => 2))).toBeUndefined()
     expect(await world.settle(jobs.last('report'))).toMatchObject({
       outcome: 'failed',
-      error: 'x'.repeat(500),
+      error: `${'x'.repeat(499)}…`,
       lastSuccessAt: START,
     })
   })
