@@ -40,6 +40,9 @@ const optionalPackages = {
 
 const library = Object.fromEntries(entries.map(({ module, source }) => [module, join(root, source)]))
 
+/** A `mandate run` of an earlier release loads these files by name, even after the package was upgraded under it. */
+const stableNames = { warden: 'guard', 'warden-release': 'guard-release' }
+
 const common = {
   cwd: root,
   platform: 'node',
@@ -56,7 +59,7 @@ const esModules = {
   output: {
     dir: lib,
     format: 'esm',
-    chunkFileNames: 'chunks/[name].js',
+    chunkFileNames: ({ name }) => `chunks/${stableNames[name] ?? '[name]'}.js`,
     minifyInternalExports: false,
     // Everything that `import 'mandate'` needs goes into one file.
     codeSplitting: { groups: [{ name: 'mandate', test: (id) => id === join(root, 'src/index.ts') }] },

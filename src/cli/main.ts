@@ -31,7 +31,7 @@ if (isServer) {
   printInBackground()
 }
 
-// A crash of Mandate must not be mistaken for the wrapped command's exit code. The guard kills that command.
+// A crash of Mandate must not be mistaken for the wrapped command's exit code. The warden kills that command.
 process.on('uncaughtException', (error: unknown) => {
   const lines = (error instanceof Error && error.stack !== undefined ? error.stack : readable(error)).split(
     '\n',

@@ -1,6 +1,6 @@
 /** The environment variables that tell the command about its leadership. */
 import type { HeldLeadership } from './command-run.ts'
-import type { CommandLine } from './guard-protocol.ts'
+import type { CommandLine } from './warden-protocol.ts'
 
 /**
  * Our variables override inherited ones. An advisory leadership sets no token, so that a command that needs one fails

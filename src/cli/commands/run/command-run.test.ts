@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { testCluster } from '../../../testing/test-cluster.ts'
-import { remainingUntil } from './guard-protocol.ts'
-import type { FromGuard, ToGuard } from './guard-protocol.ts'
-import type { GuardEvents } from './guard-link.ts'
+import { remainingUntil } from './warden-protocol.ts'
+import type { FromWarden, ToWarden } from './warden-protocol.ts'
+import type { WardenEvents } from './warden-link.ts'
 import { CommandRun } from './command-run.ts'
 
 const leaseMs = 60_000
@@ -13,20 +13,20 @@ function stall(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms)
 }
 
-/** A fake guard that starts every command and records the messages that it receives. */
-class Guard {
-  readonly heard: ToGuard[] = []
-  #events: GuardEvents | undefined
-  attach(events: GuardEvents): void {
+/** A fake warden that starts every command and records the messages that it receives. */
+class Warden {
+  readonly heard: ToWarden[] = []
+  #events: WardenEvents | undefined
+  attach(events: WardenEvents): void {
     this.#events = events
   }
   detach(): void {
     this.#events = undefined
   }
-  send(message: ToGuard): void {
+  send(message: ToWarden): void {
     this.heard.push(message)
   }
-  tell(message: FromGuard): void {
+  tell(message: FromWarden): void {
     this.#events?.message(message)
   }
   silentMs = (): number => 0
@@ -34,7 +34,7 @@ class Guard {
 }
 
 test('a pause while the lease is being read moves the kill earlier, never later', async () => {
-  const guard = new Guard()
+  const warden = new Warden()
   const endsAt = performance.now() + leaseMs
   /** Returns a value that is stale by the time it is used, as if the process had been paused in between. */
   const remainingMs = (): number => {
@@ -44,7 +44,7 @@ test('a pause while the lease is being read moves the kill earlier, never later'
   }
   const run = new CommandRun({
     leadership: { token: 1n, remainingMs, lost: new Promise(() => undefined), resign, transfer },
-    guard,
+    warden,
     command: { file: 'true', args: [], env: {} },
     exclusivity: 'time',
     leaseMs,
@@ -57,12 +57,12 @@ test('a pause while the lease is being read moves the kill earlier, never later'
   const offsets = Array.from({ length: 10 }, () => Number(process.hrtime.bigint()) / 1e6 - performance.now())
   const offsetMs = Math.max(...offsets)
   const ended = run.run()
-  guard.tell({ type: 'started', pid: 1 })
-  await expect.poll(() => guard.heard.filter(({ type }) => type === 'deadline').length).toBeGreaterThan(1)
-  guard.tell({ type: 'exited', code: 0, signal: null, leftover: false })
-  guard.tell({ type: 'gone' })
+  warden.tell({ type: 'started', pid: 1 })
+  await expect.poll(() => warden.heard.filter(({ type }) => type === 'deadline').length).toBeGreaterThan(1)
+  warden.tell({ type: 'exited', code: 0, signal: null, leftover: false })
+  warden.tell({ type: 'gone' })
   expect(await ended).toMatchObject({ is: 'ended', exitCode: 0 })
-  for (const message of guard.heard) {
+  for (const message of warden.heard) {
     if (!('deadline' in message)) continue
     const killsAt = Number(message.deadline.monotonicNs) / 1e6 - offsetMs
     expect(killsAt).toBeLessThanOrEqual(endsAt - marginMs + 1)
@@ -76,7 +76,7 @@ test.each([
 ])(
   'a command waits if the election was won with little left of a lease that then %s',
   async (_, laterMs, outcome) => {
-    const guard = new Guard()
+    const warden = new Warden()
     let leftMs = 500
     const run = new CommandRun({
       leadership: {
@@ -87,7 +87,7 @@ test.each([
         transfer,
       },
       command: { file: 'true', args: [], env: {} },
-      guard,
+      warden,
       exclusivity: 'time',
       leaseMs,
       graceMs: 1000,
@@ -97,11 +97,11 @@ test.each([
     })
     let reason: string | undefined
     const ended = run.run().then((end) => (reason = 'reason' in end ? end.reason : end.is))
-    expect(guard.heard).toEqual([])
+    expect(warden.heard).toEqual([])
     leftMs = laterMs
     if (outcome === 'stopped') run.stop('SIGTERM')
-    await expect.poll(() => reason ?? guard.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
-    guard.tell({ type: 'gone' })
+    await expect.poll(() => reason ?? warden.heard[0]?.type, { timeout: 30_000 }).toBe(outcome)
+    warden.tell({ type: 'gone' })
     await ended
   },
 )
@@ -117,10 +117,10 @@ test.each([
     const leadership = await cluster.run(a.election('job').campaign())
     const elected = vi.fn<() => void>()
     void b.election('job').campaign().then(elected)
-    const guard = new Guard()
+    const warden = new Warden()
     const ended = new CommandRun({
       leadership,
-      guard,
+      warden,
       exclusivity: 'time',
       leaseMs,
       graceMs: 50_000,
@@ -129,15 +129,15 @@ test.each([
       command: { file: 'true', args: [], env: {} },
       log: { event: () => undefined, lost: () => undefined },
     }).run()
-    guard.tell({ type: 'started', pid: 1 })
+    warden.tell({ type: 'started', pid: 1 })
     a.clock[jump](stepMs)
     vi.setSystemTime(Date.now() + stepMs)
     onTestFinished(() => void vi.useRealTimers())
     await cluster.advance(leaseMs / 2)
     expect(elected).not.toHaveBeenCalled()
-    const { deadline } = guard.heard.findLast((message) => message.type === 'deadline')!
+    const { deadline } = warden.heard.findLast((message) => message.type === 'deadline')!
     expect(remainingUntil(deadline) > 0).toBe(hasGrace)
-    guard.tell({ type: 'gone' })
+    warden.tell({ type: 'gone' })
     expect(await ended).toEqual({ is: 'lost', reason: 'suspended' })
     await cluster.advance(100)
     expect(elected).toHaveBeenCalled()
@@ -145,11 +145,11 @@ test.each([
 )
 
 test('keeps the exit code if `run` is asked to stop while the command stops for a loss', async () => {
-  const guard = new Guard()
+  const warden = new Warden()
   const run = new CommandRun({
     leadership: { remainingMs: () => leaseMs, lost: new Promise(() => undefined), resign, transfer },
     command: { file: 'true', args: [], env: {} },
-    guard,
+    warden,
     exclusivity: 'time',
     leaseMs,
     graceMs: 1000,
@@ -158,11 +158,11 @@ test('keeps the exit code if `run` is asked to stop while the command stops for 
     log: { event: () => undefined, lost: () => undefined },
   })
   const ended = run.run()
-  guard.tell({ type: 'started', pid: 1 })
+  warden.tell({ type: 'started', pid: 1 })
   run.giveUp('unhealthy')
   run.stop('SIGTERM')
-  guard.tell({ type: 'exited', code: 3, signal: null, leftover: false })
-  guard.tell({ type: 'gone' })
+  warden.tell({ type: 'exited', code: 3, signal: null, leftover: false })
+  warden.tell({ type: 'gone' })
   expect(await ended).toMatchObject({ is: 'lost', exit: { exitCode: 3 } })
 })
 

@@ -1,8 +1,8 @@
 /**
- * One run of the command under a leadership. The guard starts the command, this class keeps extending its deadline, and
+ * One run of the command under a leadership. The warden starts the command, this class keeps extending its deadline, and
  * finally stops it gracefully.
  *
- * The guard kills the command `marginMs` before the leadership ends. If the lease is not renewed, the command is asked
+ * The warden kills the command `marginMs` before the leadership ends. If the lease is not renewed, the command is asked
  * to stop `graceMs + marginMs` before that end, so that it gets its full grace period and is still dead in time.
  */
 import { setTimeout as delay } from 'node:timers/promises'
@@ -11,9 +11,9 @@ import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
 import { unkillableWarning } from './command-warnings.ts'
 import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
-import type { GuardLink } from './guard-link.ts'
-import { readClocks, remainingUntil } from './guard-protocol.ts'
-import type { CommandLine, FromGuard } from './guard-protocol.ts'
+import type { WardenLink } from './warden-link.ts'
+import { readClocks, remainingUntil } from './warden-protocol.ts'
+import type { CommandLine, FromWarden } from './warden-protocol.ts'
 import { KillInstant } from './kill-instant.ts'
 import { NOT_RENEWED, TOO_LITTLE_LEFT } from './restart.ts'
 import type { RunLog } from './run-log.ts'
@@ -38,7 +38,7 @@ export type RunExclusivity = Exclusivity | 'none'
 
 export interface CommandRunOptions {
   readonly leadership: HeldLeadership
-  readonly guard: Pick<GuardLink, 'attach' | 'detach' | 'send' | 'silentMs' | 'kill'>
+  readonly warden: Pick<WardenLink, 'attach' | 'detach' | 'send' | 'silentMs' | 'kill'>
   readonly command: CommandLine
   readonly exclusivity: RunExclusivity
   readonly leaseMs: number
@@ -55,7 +55,7 @@ export type CommandEnd =
   | { readonly is: 'stopped' }
   | { readonly is: 'cannot-run'; readonly exitCode: number; readonly why: string }
   /** `exit` tells how the command ended, if `run` was asked to stop while the command was still running. */
-  | { readonly is: 'lost' | 'guard-lost'; readonly reason: string; readonly exit?: CommandEnd | undefined }
+  | { readonly is: 'lost' | 'warden-lost'; readonly reason: string; readonly exit?: CommandEnd | undefined }
 
 /** After these losses another candidate may already lead, so there is no time for a grace period. */
 const alreadyReplaced: readonly LossReason[] = ['transferred', 'superseded', 'revoked', 'health-check']
@@ -82,26 +82,26 @@ export class CommandRun {
 
   /** Resolves once all of the command's processes have ended. */
   async run(): Promise<CommandEnd> {
-    const { guard, command, leadership } = this.#options
+    const { warden, command, leadership } = this.#options
     const ended = new Promise<CommandEnd>((resolve) => (this.#resolve = resolve))
     // Delay the release until the command has ended. A leadership may end long before its lease, as after a clock step.
     leadership.drainFirst?.(ended.then(() => undefined))
-    guard.attach({
+    warden.attach({
       message: (message) => this.#receive(message),
-      lost: (reason) => this.#end({ is: 'guard-lost', reason }),
+      lost: (reason) => this.#end({ is: 'warden-lost', reason }),
     })
     if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon())) {
       if (this.#stopping?.for === 'shutdown') this.#end({ is: 'stopped' })
       else this.#loseUnstarted(TOO_LITTLE_LEFT)
     } else if (this.#state === 'starting') {
-      guard.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
+      warden.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
       this.#scheduleRenewal()
       void leadership.lost.then((reason) => this.#lost(reason))
     }
     const end = await ended
     clearTimeout(this.#renewal)
     clearTimeout(this.#strays)
-    guard.detach()
+    warden.detach()
     leadership.drainFirst?.(undefined)
     return end
   }
@@ -136,7 +136,7 @@ export class CommandRun {
   }
 
   forward(signal: NodeJS.Signals): void {
-    if (this.#state === 'running') this.#options.guard.send({ type: 'signal', signal })
+    if (this.#state === 'running') this.#options.warden.send({ type: 'signal', signal })
   }
 
   /** Kills the command without waiting for the rest of its grace period. */
@@ -148,15 +148,15 @@ export class CommandRun {
     return this.#options.graceMs + this.#options.marginMs
   }
 
-  #receive(message: FromGuard): void {
-    const { log, leadership, guard } = this.#options
+  #receive(message: FromWarden): void {
+    const { log, leadership, warden } = this.#options
     switch (message.type) {
       case 'started': {
         this.#state = 'running'
         const msg = `started the command, pid ${message.pid}`
         log.event({ event: 'started', token: leadership.token, msg })
-        // `run` was asked to stop while the guard started the command.
-        if (this.#stopping !== undefined) guard.send({ type: 'signal', signal: this.#stopping.signal })
+        // `run` was asked to stop while the warden started the command.
+        if (this.#stopping !== undefined) warden.send({ type: 'signal', signal: this.#stopping.signal })
         break
       }
       case 'failed':
@@ -204,7 +204,7 @@ export class CommandRun {
     if (!isGraceOver) this.giveUp(NOT_RENEWED, undefined, 0)
   }
 
-  #exited({ code, signal, leftover }: Extract<FromGuard, { type: 'exited' }>): void {
+  #exited({ code, signal, leftover }: Extract<FromWarden, { type: 'exited' }>): void {
     const { log, leadership, killSignal, graceMs } = this.#options
     const value = signal === null ? (code ?? exitCode.internal) : exitCodeOfSignal(signal)
     const why = signal === null ? `the command exited with ${value}` : `the command was ended by ${signal}`
@@ -222,7 +222,7 @@ export class CommandRun {
    * many programs exit immediately on a second signal.
    */
   #askStraysLate(signal: NodeJS.Signals): void {
-    const ask = (): void => this.#options.guard.send({ type: 'signal-strays', signal })
+    const ask = (): void => this.#options.warden.send({ type: 'signal-strays', signal })
     clearTimeout(this.#strays)
     this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))
   }
@@ -233,7 +233,7 @@ export class CommandRun {
     if (this.#options.exclusivity !== 'time') return
     // This also cuts short a grace period that has already begun.
     if (alreadyReplaced.includes(reason)) this.#grantGrace(0)
-    // The guard's clocks stand still while a virtual machine is paused, so only the wall clock shows the lost time.
+    // The warden's clocks stand still while a virtual machine is paused, so only the wall clock shows the lost time.
     if (reason === 'suspended') this.#grantGrace(Math.max(0, this.#killAtWallMs - Date.now()))
   }
 
@@ -284,7 +284,7 @@ export class CommandRun {
   }
 
   #sendDeadline(): void {
-    this.#options.guard.send({ type: 'deadline', deadline: this.#kill.at(readClocks()) })
+    this.#options.warden.send({ type: 'deadline', deadline: this.#kill.at(readClocks()) })
   }
 
   #scheduleRenewal(): void {
@@ -297,20 +297,20 @@ export class CommandRun {
       // A suspend is left to `#lost`, which reports it with its own reason.
       if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
       this.#sendDeadline()
-      this.#checkGuard()
+      this.#checkWarden()
       this.#scheduleRenewal()
     }, delayMs)
   }
 
   /**
-   * Kills a guard that has stopped responding. If this process was paused itself, the guard's replies may be waiting in
+   * Kills a warden that has stopped responding. If this process was paused itself, the warden's replies may be waiting in
    * the pipe, so they are read first.
    */
-  #checkGuard(): void {
-    const { guard, leaseMs } = this.#options
-    if (guard.silentMs() <= leaseMs) return
+  #checkWarden(): void {
+    const { warden, leaseMs } = this.#options
+    if (warden.silentMs() <= leaseMs) return
     setImmediate(() => {
-      if (guard.silentMs() > leaseMs) guard.kill()
+      if (warden.silentMs() > leaseMs) warden.kill()
     })
   }
 

@@ -11,7 +11,7 @@ it.each([
   ['su app -c ls_-l_/', false],
   ['runuser -u app -- ls -l /', false],
   ['gosu app ls -l /', false],
-])('%s escapes from its guard: %s', (line, escapes) => {
+])('%s escapes from its warden: %s', (line, escapes) => {
   const [file = '', ...args] = line.split(' ').map((word) => word.replaceAll('_', ' '))
   expect(commandWarnings({ file, args, env: {} })).toHaveLength(Number(escapes))
 })

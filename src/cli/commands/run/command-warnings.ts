@@ -1,5 +1,5 @@
 /** Warnings about command lines that `run` accepts, but that do not do what most users expect. */
-import type { CommandLine } from './guard-protocol.ts'
+import type { CommandLine } from './warden-protocol.ts'
 
 const LOGIN_WARNING =
   'a login by su or runuser leaves the process group and clears the environment, so the command cannot be killed ' +

@@ -1,12 +1,12 @@
 /**
  * An init script for when `run` is PID 1 in a container. It reaps orphans, which Node.js cannot do, and forwards
- * signals to `run`. It also outlives a killed supervisor so that the guard can release the session, because all
+ * signals to `run`. It also outlives a killed supervisor so that the warden can release the session, because all
  * processes of a container are killed when PID 1 exits.
  */
 import { existsSync } from 'node:fs'
 import type { Environment } from '../../config/read-settings.ts'
 
-/** How long to wait for the guard, in tenths of a second. This is a little more than the guard's own limit. */
+/** How long to wait for the warden, in tenths of a second. This is a little more than the warden's own limit. */
 const afterKillTenths = 200
 
 /**

@@ -1,8 +1,8 @@
 /**
- * Tracks when the guard must kill the command: shortly before the lease ends, or earlier if a grace period ends first.
+ * Tracks when the warden must kill the command: shortly before the lease ends, or earlier if a grace period ends first.
  */
-import { deadlineAfter } from './guard-protocol.ts'
-import type { Deadline, readClocks } from './guard-protocol.ts'
+import { deadlineAfter } from './warden-protocol.ts'
+import type { Deadline, readClocks } from './warden-protocol.ts'
 
 type Clocks = ReturnType<typeof readClocks>
 
@@ -35,7 +35,7 @@ export class KillInstant {
     return this.#graceEnd
   }
 
-  /** Returns the deadline for the guard, which is now if the lease has never been read. */
+  /** Returns the deadline for the warden, which is now if the lease has never been read. */
   at(clocks: Clocks): Deadline {
     const leaseEnd = this.#leaseEnd ?? deadlineAfter(clocks, 0)
     return this.#graceEnd === undefined ? leaseEnd : earlier(this.#graceEnd, leaseEnd)

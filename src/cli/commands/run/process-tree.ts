@@ -16,7 +16,7 @@ const LOOKS_FOR_UNREPORTED = 5
 const PAUSE_MS = 20
 
 /**
- * Removes the leadership's variables for our own helper processes. Otherwise the guard of an enclosing `run` would
+ * Removes the leadership's variables for our own helper processes. Otherwise the warden of an enclosing `run` would
  * mistake them for its command's.
  */
 export function unmarked(env: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
@@ -138,7 +138,7 @@ function numberIn(file: string, digits: RegExp): number {
   }
 }
 
-/** Kills a command whose guard died between starting it and reporting its pid. */
+/** Kills a command whose warden died between starting it and reporting its pid. */
 export async function killUnreported(env: Environment): Promise<void> {
   for (let look = 0; look < LOOKS_FOR_UNREPORTED; look++) {
     for (const pid of marked(marksOf(env))) {

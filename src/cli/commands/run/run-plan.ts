@@ -1,7 +1,7 @@
 import type { BackendDescription } from '../../../url/description.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import type { RunExclusivity } from './command-run.ts'
-import type { CommandLine } from './guard-protocol.ts'
+import type { CommandLine } from './warden-protocol.ts'
 
 /** The settings of `run`, and the values derived from them. */
 export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {

@@ -1,4 +1,4 @@
-/** `mandate run NAME -- command`: reads settings, starts the guard and the backend, and then the supervisor. */
+/** `mandate run NAME -- command`: reads settings, starts the warden and the backend, and then the supervisor. */
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createElection } from '../../../index.ts'
@@ -17,8 +17,8 @@ import { watchQuorum } from '../../diagnosis/quorum-watch.ts'
 import { readable } from '../../terminal/error-text.ts'
 import { reportSparingly, storeAnswers } from '../../diagnosis/throttled-report.ts'
 import { commandWarnings, lostQuotes } from './command-warnings.ts'
-import { GuardLink } from './guard-link.ts'
-import type { CommandLine } from './guard-protocol.ts'
+import { WardenLink } from './warden-link.ts'
+import type { CommandLine } from './warden-protocol.ts'
 import { healthWatch } from './health-watch.ts'
 import { isFirstProcess } from './init-script.ts'
 import { endBeforeBackend, moduleWarnings } from './module-backend.ts'
@@ -82,8 +82,8 @@ async function start(
   const problem = whyNotRunnable(command)
   if (problem !== undefined) return problem
   const access = httpAccessIfAsked(resolved, context, (text) => log.warn('settings', text))
-  // The guard starts while this process campaigns, so that no takeover waits for it.
-  const guard = new GuardLink(process.env)
+  // The warden starts while this process campaigns, so that no takeover waits for it.
+  const warden = new WardenLink(process.env)
   // For embedded clusters, the quorum watch reports the recovery instead.
   const isBack = isEmbedded(description) ? undefined : () => storeAnswers(backend, name)
   const report = reportSparingly((text) => log.warn('background', text), isBack)
@@ -159,14 +159,14 @@ async function start(
       backend,
       leaseMs: times.leaseMs,
       logger: false,
-      // The command may outlive this process, so the release is left to the guard, which waits until the command is
+      // The command may outlive this process, so the release is left to the warden, which waits until the command is
       // dead.
       releaseOnExit: false,
       ...(plan.exclusivity === 'none' ? {} : { exclusivity: plan.exclusivity }),
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
     const once = plan.oncePer === undefined ? null : new OncePer(plan, plan.oncePer, backend, log)
-    const parts = { backend, election, guard, inbox, log, env: process.env, quorum, health, once }
+    const parts = { backend, election, warden, inbox, log, env: process.env, quorum, health, once }
     const supervisor = new Supervisor(plan, { ...parts, delay, peerFailed: peerFailure.signal })
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')

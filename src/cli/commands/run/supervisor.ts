@@ -1,6 +1,6 @@
 /**
  * The supervisor of `run` campaigns, runs the command while it leads, and determines the exit code. Pausing this
- * process must do no harm, so everything that has a deadline is left to the guard.
+ * process must do no harm, so everything that has a deadline is left to the warden.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../../contract/backend.ts'
@@ -14,7 +14,7 @@ import { pauseUnless, tryOnce, untilElected } from './candidacy.ts'
 import { withLeadership } from './command-environment.ts'
 import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
-import { GuardLink } from './guard-link.ts'
+import { WardenLink } from './warden-link.ts'
 import { whyNotElected } from './leader-watch.ts'
 import type { OncePer } from './once-per.ts'
 import { KEEPS_FAILING, RestartPause, ShortLeaderships, startsAgain } from './restart.ts'
@@ -27,7 +27,7 @@ export interface RunParts {
   readonly backend: Backend<Guarantee>
   /** The supervisor closes this election when it ends. */
   readonly election: Election<Guarantee>
-  readonly guard: GuardLink
+  readonly warden: WardenLink
   readonly inbox: SignalInbox
   readonly log: RunLog
   readonly env: NodeJS.ProcessEnv
@@ -45,8 +45,8 @@ export interface RunParts {
   readonly once: OncePer | null
 }
 
-/** If the guard dies more often than this, the cause is one that restarts do not fix, such as a memory limit. */
-const GUARD_RESTARTS_MAX = 3
+/** If the warden dies more often than this, the cause is one that restarts do not fix, such as a memory limit. */
+const WARDEN_RESTARTS_MAX = 3
 /** The delay between a loss and the next campaign, because the cause of the loss may persist. */
 const AFTER_LOSS_MS = 100
 /** The longer delay after an operator's request, which lets another candidate win first. */
@@ -68,8 +68,8 @@ export class Supervisor {
   readonly #stopOrFailure: AbortSignal
   #stopSignal: NodeJS.Signals = 'SIGTERM'
   readonly #short = new ShortLeaderships()
-  #guard: GuardLink
-  #guardsLost = 0
+  #warden: WardenLink
+  #wardensLost = 0
   #commandRun: CommandRun | undefined
   #starts = 0
   /**
@@ -80,13 +80,13 @@ export class Supervisor {
   #leads = false
   /** Aborts with the request when an operator asks this leader or candidate to step down. */
   #handover = new AbortController()
-  /** The guard that knows how to release this leadership. */
-  #informed: GuardLink | undefined
+  /** The warden that knows how to release this leadership. */
+  #informed: WardenLink | undefined
 
   constructor(plan: RunPlan, parts: RunParts) {
     this.#plan = plan
     this.#parts = parts
-    this.#guard = parts.guard
+    this.#warden = parts.warden
     this.#stopOrFailure = AbortSignal.any(
       [this.stopping, parts.peerFailed, parts.once?.givenUp].filter((signal) => signal !== undefined),
     )
@@ -123,7 +123,7 @@ export class Supervisor {
       this.#stop.abort()
       endChecks?.()
       await this.#within(Math.max(0, RESIGN_MAX_MS - this.#resignMs), election.close())
-      await this.#guard.end()
+      await this.#warden.end()
     }
   }
 
@@ -179,7 +179,7 @@ export class Supervisor {
     if (warning !== undefined) log.warn('settings', warning)
     unwatch?.()
     this.#leads = false
-    if (end.is === 'guard-lost') {
+    if (end.is === 'warden-lost') {
       const msg = `the guard ${end.reason}; its command was killed`
       log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
     }
@@ -250,25 +250,25 @@ export class Supervisor {
 
   async #runCommand(leadership: HeldLeadership): Promise<CommandEnd> {
     const { env, log } = this.#parts
-    if (this.#guard.lost) this.#guard = new GuardLink(env)
-    const guard = this.#guard
-    await guard.ready()
+    if (this.#warden.lost) this.#warden = new WardenLink(env)
+    const warden = this.#warden
+    await warden.ready()
     if (this.#stop.signal.aborted) return { is: 'stopped' }
     const lost = this.#mustGiveUp(leadership)
     if (lost !== undefined) return lost
     const command = withLeadership(this.#plan, leadership)
-    this.#commandRun = new CommandRun({ ...this.#plan, leadership, guard, command, log })
+    this.#commandRun = new CommandRun({ ...this.#plan, leadership, warden, command, log })
     this.#starts++
     const running = this.#commandRun.run()
-    if (this.#informed !== guard) void this.#planRelease(guard)
-    this.#informed = guard
+    if (this.#informed !== warden) void this.#planRelease(warden)
+    this.#informed = warden
     const end = await running
     this.#commandRun = undefined
     return end
   }
 
-  /** Tells the guard how to release the session if this process dies. */
-  async #planRelease(guard: GuardLink): Promise<void> {
+  /** Tells the warden how to release the session if this process dies. */
+  async #planRelease(warden: WardenLink): Promise<void> {
     const { backend } = this.#parts
     const { id, leaseMs, backend: description } = this.#plan
     if (description.type === 'memory' || backend.releaseSession === undefined) return
@@ -277,7 +277,7 @@ export class Supervisor {
       .share({ candidateId: id, leaseMs }, { signal: this.#stop.signal })
       .catch(() => undefined)
     const ticket = share?.session.ticket?.()
-    if (ticket !== undefined) guard.send({ type: 'plan', plan: { backend: description, ticket, leaseMs } })
+    if (ticket !== undefined) warden.send({ type: 'plan', plan: { backend: description, ticket, leaseMs } })
     await share?.leave({})
   }
 
@@ -306,10 +306,10 @@ export class Supervisor {
         if (this.#stop.signal.aborted) return this.#endingOf(end.exit ?? { is: 'stopped' })
         if (this.#plan.onLoss === 'campaign') return undefined
         return { code: exitCode.leadershipLost, whose: 'mandate', why: `leadership lost (${end.reason})` }
-      case 'guard-lost': {
+      case 'warden-lost': {
         if (this.#stop.signal.aborted) return this.#stoppedEnding()
-        if (++this.#guardsLost <= GUARD_RESTARTS_MAX) return undefined
-        const why = `the guard died ${this.#guardsLost} times (${end.reason})`
+        if (++this.#wardensLost <= WARDEN_RESTARTS_MAX) return undefined
+        const why = `the guard died ${this.#wardensLost} times (${end.reason})`
         return { code: exitCode.internal, whose: 'mandate', why }
       }
       default:

@@ -98,7 +98,7 @@ function invalid(option: string, message: string): MandateError<'INVALID_OPTIONS
 }
 
 /**
- * The time between SIGKILL and the end of the leadership, which allows for a guard that wakes up late on a busy
+ * The time between SIGKILL and the end of the leadership, which allows for a warden that wakes up late on a busy
  * machine. A killed process stops within a few ms, and only freeing its memory takes longer (138 ms for 1 GB).
  */
 function killMarginMs(leaseMs: number): number {

@@ -1,9 +1,9 @@
 /**
  * The last resort: a shell that reads a pipe, and kills process groups once the other end of the pipe is closed.
  *
- * The supervisor and the guard of `run` have one each, so that the command also ends when both are killed at nearly the
+ * The supervisor and the warden of `run` have one each, so that the command also ends when both are killed at nearly the
  * same time, or when one is killed while the other is stopped. A shell takes less than a megabyte, so a machine that is out
- * of memory kills another process first. The shell has no clock: if supervisor and guard are both stopped, nothing
+ * of memory kills another process first. The shell has no clock: if supervisor and warden are both stopped, nothing
  * kills the command.
  */
 import { spawn } from 'node:child_process'
@@ -18,7 +18,7 @@ for group in $groups; do kill -s KILL -- "-$group"; done
 [ -n "$1" ] || exit 0
 for attempt in 1 2 3 4 5 6 7 8 9; do rm -rf -- "$1" && break; sleep 0.1; done`
 
-/** A shell that keeps dying is being killed on purpose, so stop restarting it. The command still has its guard. */
+/** A shell that keeps dying is being killed on purpose, so stop restarting it. The command still has its warden. */
 const startsMax = 5
 
 export class Watchdog {
@@ -49,7 +49,7 @@ export class Watchdog {
 
   #start(): void {
     if (this.#ended || this.#starts++ >= startsMax) return
-    // The environment is empty, because the guard of an enclosing `run` would find its variables there and kill the
+    // The environment is empty, because the warden of an enclosing `run` would find its variables there and kill the
     // shell.
     const shell = spawn('/bin/sh', ['-c', script, 'mandate-watchdog', this.#folder], {
       stdio: ['pipe', 'ignore', 'ignore'],
@@ -58,7 +58,7 @@ export class Watchdog {
     })
     this.#shell = shell
     shell.once('exit', () => this.#start())
-    // On a machine without a shell, the guard has to be enough.
+    // On a machine without a shell, the warden has to be enough.
     shell.once('error', () => undefined)
     shell.stdin.on('error', () => undefined)
     // The shell must not keep this process alive. On Bun, stdin is not a socket and needs no unref().

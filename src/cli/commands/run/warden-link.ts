@@ -1,21 +1,21 @@
 /**
- * The supervisor's connection to its guard. It starts the guard, exchanges messages with it, and kills the command if
- * the guard dies.
+ * The supervisor's connection to its warden. It starts the warden, exchanges messages with it, and kills the command if
+ * the warden dies.
  */
 import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { MandateError } from '../../../errors.ts'
-import type { FromGuard, ToGuard } from './guard-protocol.ts'
+import type { FromWarden, ToWarden } from './warden-protocol.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
 import { isProcessLimit } from '../../../errors/system-errors.ts'
 
 const YARN_LOADER = /--(require|experimental-loader)[ =]("[^"]*\.pnp\.[^"]*"|\S*\.pnp\.\S*)/g
 
-export interface GuardEvents {
-  message(message: FromGuard): void
-  /** Called once the guard has died, and the command and all its descendants have been killed. */
+export interface WardenEvents {
+  message(message: FromWarden): void
+  /** Called once the warden has died, and the command and all its descendants have been killed. */
   lost(reason: string): void
 }
 
@@ -24,38 +24,38 @@ const START_MAX_MS = 10_000
 const AT_LIMIT = 'the limit on processes and threads may be reached'
 const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine has too little CPU time or memory left, or ${AT_LIMIT}`
 
-function guardFailure(reason: string): MandateError {
+function wardenFailure(reason: string): MandateError {
   const hint = isProcessLimit(reason) ? `; ${AT_LIMIT}` : ''
   return new MandateError('INTERNAL', `The guard process ${reason}${hint}.`, { reason: 'guard' })
 }
 
-export class GuardLink {
+export class WardenLink {
   readonly #process: ChildProcess
-  /** Kills the command if this process is killed while the guard is stopped. */
+  /** Kills the command if this process is killed while the warden is stopped. */
   readonly #watchdog = new Watchdog()
   readonly #exit: Promise<void>
   readonly #ready: Promise<void>
   /** The command's processes, between the `started` and `gone` messages. */
   #tree: ProcessTree | undefined
-  /** The command's environment, from the time it is sent to the guard until the guard reports its pid. */
+  /** The command's environment, from the time it is sent to the warden until the warden reports its pid. */
   #unreported: Readonly<Record<string, string>> | undefined
-  #events: GuardEvents | undefined
+  #events: WardenEvents | undefined
   #lost: string | undefined
   #unansweredSinceMs: number | undefined
 
   constructor(env: NodeJS.ProcessEnv) {
-    const script = fileURLToPath(new URL('./guard.js', import.meta.url))
-    // NODE_OPTIONS is meant for the command. The guard keeps only Yarn's Plug'n'Play loaders, to find its own modules.
+    const script = fileURLToPath(new URL('./warden.js', import.meta.url))
+    // NODE_OPTIONS is meant for the command. The warden keeps only Yarn's Plug'n'Play loaders, to find its own modules.
     const loaders = env['NODE_OPTIONS']?.match(YARN_LOADER) ?? []
-    const guardEnv = { ...unmarked(env), NODE_OPTIONS: loaders.join(' ') }
+    const wardenEnv = { ...unmarked(env), NODE_OPTIONS: loaders.join(' ') }
     this.#process = fork(script, [String(process.pid)], {
       execArgv: ['--max-semi-space-size=1', ...(loaders.length > 0 ? [] : ['--max-old-space-size=64'])],
       stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
-      // The guard gets its own session, so that Ctrl-C reaches only the supervisor, which forwards it.
+      // The warden gets its own session, so that Ctrl-C reaches only the supervisor, which forwards it.
       detached: true,
-      env: guardEnv,
+      env: wardenEnv,
     })
-    // Sending to a dead guard emits an error, which can be ignored.
+    // Sending to a dead warden emits an error, which can be ignored.
     this.#process.on('error', () => undefined)
     this.#exit = new Promise((resolve) => {
       this.#process.once('exit', (code, signal) => resolve(this.#died(`ended with ${signal ?? code}`)))
@@ -64,10 +64,10 @@ export class GuardLink {
       })
     })
     this.#ready = new Promise((resolve, reject) => {
-      void this.#exit.then(() => reject(guardFailure(this.#lost ?? 'ended')))
+      void this.#exit.then(() => reject(wardenFailure(this.#lost ?? 'ended')))
       this.#process.on('message', (message) => {
-        if ((message as FromGuard).type === 'ready') resolve()
-        else this.#receive(message as FromGuard)
+        if ((message as FromWarden).type === 'ready') resolve()
+        else this.#receive(message as FromWarden)
       })
     })
     // The caller sees a failure in `ready()`.
@@ -75,19 +75,19 @@ export class GuardLink {
   }
 
   /**
-   * Waits for the guard to start. The time limit counts from this call, because a start that was slow long ago does no
+   * Waits for the warden to start. The time limit counts from this call, because a start that was slow long ago does no
    * harm.
    * @throws INTERNAL
    */
   ready(): Promise<void> {
     return new Promise((resolve, reject) => {
-      const limit = setTimeout(() => reject(guardFailure(TOO_LATE)), START_MAX_MS)
+      const limit = setTimeout(() => reject(wardenFailure(TOO_LATE)), START_MAX_MS)
       void this.#ready.then(resolve, reject).finally(() => clearTimeout(limit))
     })
   }
 
   /** Replaces the receiver of events. */
-  attach(events: GuardEvents): void {
+  attach(events: WardenEvents): void {
     this.#events = events
     if (this.#lost !== undefined) events.lost(this.#lost)
   }
@@ -100,7 +100,7 @@ export class GuardLink {
     return this.#lost !== undefined
   }
 
-  send(message: ToGuard): void {
+  send(message: ToWarden): void {
     if (this.#lost !== undefined) return
     if (message.type === 'start') this.#unreported = message.command.env
     if (message.type === 'deadline') this.#unansweredSinceMs ??= performance.now()
@@ -116,7 +116,7 @@ export class GuardLink {
     this.#process.kill('SIGKILL')
   }
 
-  /** Ends the guard. Call it only when no command runs. */
+  /** Ends the warden. Call it only when no command runs. */
   async end(): Promise<void> {
     this.send({ type: 'end' })
     const limit = setTimeout(() => this.kill(), 1000)
@@ -125,7 +125,7 @@ export class GuardLink {
     this.#watchdog.end()
   }
 
-  #receive(message: FromGuard): void {
+  #receive(message: FromWarden): void {
     if (message.type === 'alive') this.#unansweredSinceMs = undefined
     if (message.type === 'started') {
       this.#tree = new ProcessTree(message.pid, this.#unreported ?? {})

@@ -1,6 +1,6 @@
 /** Releases a dead supervisor's session, once its command is dead too. */
 import { asClient } from '../../../url/description.ts'
-import type { ReleasePlan } from './guard-protocol.ts'
+import type { ReleasePlan } from './warden-protocol.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 /** Limits the attempt if the lease is long. A cluster that is silent for this long is unlikely to answer at all. */

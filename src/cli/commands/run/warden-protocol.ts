@@ -1,5 +1,5 @@
 /**
- * The messages between `run` and its guard. A deadline is given on two clocks: CLOCK_MONOTONIC
+ * The messages between `run` and its warden. A deadline is given on two clocks: CLOCK_MONOTONIC
  * (`process.hrtime.bigint()`), which all processes of a machine share, and the time since boot, which keeps running
  * while the machine is suspended.
  */
@@ -28,7 +28,7 @@ export interface ReleasePlan {
   readonly leaseMs: number
 }
 
-export type ToGuard =
+export type ToWarden =
   | { readonly type: 'start'; readonly command: CommandLine; readonly deadline: Deadline }
   /** Replaces the previous deadline. It may be earlier if the command was asked to stop. */
   | { readonly type: 'deadline'; readonly deadline: Deadline }
@@ -36,19 +36,19 @@ export type ToGuard =
   /** Signals the processes outside the command's group. The group itself has already received this signal. */
   | { readonly type: 'signal-strays'; readonly signal: NodeJS.Signals }
   | { readonly type: 'plan'; readonly plan: ReleasePlan }
-  /** Makes the guard exit without killing or releasing anything. */
+  /** Makes the warden exit without killing or releasing anything. */
   | { readonly type: 'end' }
 
-export type FromGuard =
+export type FromWarden =
   | { readonly type: 'ready' }
   | { readonly type: 'started'; readonly pid: number }
   /** `code` is the name of an errno, or LATE if the deadline was past before the command could start. */
   | { readonly type: 'failed'; readonly code: string; readonly message: string }
   /** The reply to each `deadline` message. */
   | { readonly type: 'alive' }
-  /** The deadline has passed, and the group was sent SIGKILL. `survivor` is a member that the guard may not signal. */
+  /** The deadline has passed, and the group was sent SIGKILL. `survivor` is a member that the warden may not signal. */
   | { readonly type: 'killed'; readonly survivor?: number | undefined }
-  /** The guard has no permission to signal this member of the running group. */
+  /** The warden has no permission to signal this member of the running group. */
   | { readonly type: 'unkillable'; readonly pid: number }
   /** The command has exited. `leftover` is true if some of its descendants are still running. */
   | {
@@ -73,7 +73,7 @@ export function readClocks(): { readonly monotonicNs: bigint; readonly bootMs: n
 
 /**
  * Bun and Deno round the time since boot to seconds. They also count `hrtime` from the start of each process, so the
- * guard's lags behind. On those runtimes the wall clock is the only precise clock that both processes share.
+ * warden's lags behind. On those runtimes the wall clock is the only precise clock that both processes share.
  */
 function sharedMs(): number {
   return otherRuntime() === undefined ? uptime() * 1000 : Date.now()

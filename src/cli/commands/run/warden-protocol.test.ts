@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { deadlineAfter, readClocks, remainingUntil } from './guard-protocol.ts'
+import { deadlineAfter, readClocks, remainingUntil } from './warden-protocol.ts'
 
 it.each(['Bun', 'Deno'])(
-  'on %s, a deadline stays correct in a guard whose monotonic clock started later',
+  'on %s, a deadline stays correct in a warden whose monotonic clock started later',
   (runtime) => {
     vi.stubGlobal(runtime, {})
     onTestFinished(() => void vi.unstubAllGlobals().restoreAllMocks())

@@ -1,13 +1,14 @@
 /**
- * The guard of `run` is a separate process that starts the command and outlives the supervisor.
+ * The warden of `run` is a separate process that starts the command and outlives the supervisor. Logs and the manual
+ * call it the guard process, but in the source a guard is a fencing check.
  *
  * It receives each new deadline over an IPC channel. If the channel closes, the supervisor has died. If a deadline
- * passes, the supervisor is paused or hangs. In both cases the guard kills the command and all its descendants, so that
- * it never runs alongside its successor. If the supervisor has died, the guard then releases the session, so that the
+ * passes, the supervisor is paused or hangs. In both cases the warden kills the command and all its descendants, so that
+ * it never runs alongside its successor. If the supervisor has died, the warden then releases the session, so that the
  * takeover need not wait for the lease.
  *
- * The command gets its own process group, because the guard must not be in the group that it kills. The guard is the
- * command's parent, so the command is still under control if the supervisor dies while it starts. The guard starts
+ * The command gets its own process group, because the warden must not be in the group that it kills. The warden is the
+ * command's parent, so the command is still under control if the supervisor dies while it starts. The warden starts
  * before the election is won and imports little, so that it is ready for the first command and stays small.
  */
 import { spawn } from 'node:child_process'
@@ -16,8 +17,8 @@ import { closeSync, openSync } from 'node:fs'
 import { devNull } from 'node:os'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { replaceProcessStreams } from '../../terminal/streams.ts'
-import { remainingUntil } from './guard-protocol.ts'
-import type { CommandLine, Deadline, FromGuard, ReleasePlan, ToGuard } from './guard-protocol.ts'
+import { remainingUntil } from './warden-protocol.ts'
+import type { CommandLine, Deadline, FromWarden, ReleasePlan, ToWarden } from './warden-protocol.ts'
 import { unkillableMember } from './process-group.ts'
 import { ProcessTree } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
@@ -30,7 +31,7 @@ const CHECK_EVERY_MS = 200
 const PRELOAD_AFTER_MS = 300
 /** The interval of `checkRights`. It doubles each time, because commands rarely switch user long after their start. */
 const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
-/** `checkRights` blocks the guard, so it is skipped if the deadline is nearer than this. */
+/** `checkRights` blocks the warden, so it is skipped if the deadline is nearer than this. */
 const NEAR_DEADLINE_MS = 500
 
 const supervisorPid = Number(process.argv[2])
@@ -44,12 +45,12 @@ let release: (() => Promise<unknown>) | undefined
 let isEnding = false
 
 /** The message is written before this returns, so the supervisor gets it even if this process is killed right after. */
-function send(message: FromGuard): void {
+function send(message: FromWarden): void {
   // Without a callback, a message to a dead supervisor would end this process.
   process.send?.(message, undefined, undefined, () => undefined)
 }
 
-function receive(message: ToGuard): void {
+function receive(message: ToWarden): void {
   switch (message.type) {
     case 'start':
       setDeadline(message.deadline)
@@ -117,7 +118,7 @@ function start({ file, args, env }: CommandLine): void {
   void checkRights(tree)
 }
 
-/** Periodically looks for a process of the command that the guard may not kill, and reports the first one. */
+/** Periodically looks for a process of the command that the warden may not kill, and reports the first one. */
 async function checkRights(tree: ProcessTree): Promise<void> {
   for (let ms = CHECK_RIGHTS_MS.first; ; ms = Math.min(2 * ms, CHECK_RIGHTS_MS.longest)) {
     await sleep(ms, undefined, { ref: false })
@@ -152,7 +153,7 @@ async function watch(child: ChildProcess, tree: ProcessTree): Promise<void> {
 function preparedRelease(plan: ReleasePlan): () => Promise<unknown> {
   let prepared: Promise<() => Promise<unknown>> | undefined
   const prepare = (): Promise<() => Promise<unknown>> =>
-    (prepared ??= import('./guard-release.ts').then((module) => module.prepareRelease(plan)))
+    (prepared ??= import('./warden-release.ts').then((module) => module.prepareRelease(plan)))
   setTimeout(() => void prepare().catch(() => undefined), PRELOAD_AFTER_MS).unref()
   return async () => (await prepare())()
 }
@@ -168,7 +169,7 @@ async function supervisorLost(): Promise<void> {
 
 /**
  * Closes the inherited streams, so that a program that reads the command's output to the end does not wait for the
- * guard.
+ * warden.
  */
 function closeOutput(): void {
   for (const descriptor of [0, 1, 2]) {
@@ -190,12 +191,12 @@ async function isSupervisorDead(): Promise<boolean> {
   return false
 }
 
-// A service manager may signal every process of a service, but the guard must end after its supervisor.
+// A service manager may signal every process of a service, but the warden must end after its supervisor.
 for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2', 'SIGPIPE'] as const) {
   process.on(signal, () => undefined)
 }
 replaceProcessStreams()
 process.title = 'mandate guard'
-process.on('message', (message) => receive(message as ToGuard))
+process.on('message', (message) => receive(message as ToWarden))
 process.once('disconnect', () => void supervisorLost().finally(() => process.exit(0)))
 send({ type: 'ready' })
