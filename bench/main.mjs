@@ -17,13 +17,8 @@ const benchmarks = {
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 40 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },
-  failover: { about: 'the embedded engines in every mode and timing' },
-  scale: { about: '100,000 elections and 1,000 candidates on Raft' },
-  start: { about: 'the start of a Raft peer after a million leader changes' },
-  overlap: { about: 'a search for two leaders on a crowded machine' },
   detection: { about: 'fixed and adaptive failure detection, simulated' },
   'bully-messages': { about: 'messages per failover of the bully, simulated' },
-  frames: { about: 'CPU time per frame of the playground' },
 }
 /** A benchmark that takes this many times longer than expected is taken to hang. */
 const PATIENCE = 3

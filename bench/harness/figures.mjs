@@ -43,16 +43,6 @@ export function heading(command) {
   return { schemaVersion: 1, command, version: manifest.version }
 }
 
-/** Resident memory of a process in MiB; null where there is no /proc, or no process. */
-export function rssMiB(pid) {
-  try {
-    const [, kib] = /^VmRSS:\s+(\d+) kB$/m.exec(readFileSync(`/proc/${pid}/status`, 'latin1')) ?? []
-    return kib === undefined ? null : Number(kib) / 1024
-  } catch {
-    return null
-  }
-}
-
 export function fail(message) {
   process.stderr.write(`${message}\n`)
   process.exit(64)
@@ -87,18 +77,11 @@ export function markdownTable(head, rows) {
 
 export const round = (value, digits = 1) => (value === null ? '-' : value.toFixed(digits))
 
-/** The line that repeats this run. Where its records went is nobody else's concern. */
+/** The command that repeats this run. */
 export function repeatable(name) {
   const words = process.argv.slice(2)
-  const raw = words.indexOf('--raw')
-  if (raw !== -1) words.splice(raw, 2)
   const quoted = words.map((word) => (/\s/.test(word) ? `'${word}'` : word))
   return [`npm run --silent bench -- ${name}`, ...quoted].join(' ')
-}
-
-/** The lines under a published table: what a reader needs to judge it. */
-export function provenance(command, measuredOn, loads, at) {
-  return `${runOf(command, measuredOn, loads, at)}\n${describeMachine(measuredOn)}`
 }
 
 export function runOf(command, { cores }, loads, at) {

@@ -1,13 +1,10 @@
 /** Runs the benchmarks that need no server in their smallest form, and checks their output. */
 import { spawn } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 
 const bench = fileURLToPath(new URL('../../bench/main.mjs', import.meta.url))
-let folder = ''
 
 interface Finished {
   readonly code: number | null
@@ -26,7 +23,7 @@ function run(name: string, ...args: string[]): Promise<Finished> {
   return new Promise((resolve) => child.once('close', (code) => resolve({ code, stdout, stderr })))
 }
 
-/** Two trials take four seconds, or more on a busy machine. */
+/** Far longer than a trial run takes on a busy machine. */
 const patienceMs = 90_000
 
 const anyNumber: unknown = expect.any(Number)
@@ -45,79 +42,6 @@ const samples = (n: number) => ({
   p99: anyNumber,
   max: anyNumber,
   mean: anyNumber,
-})
-const machine = {
-  node: process.version,
-  os: expect.any(String),
-  cpu: expect.any(String),
-  cores: anyNumber,
-  memoryMiB: anyNumber,
-}
-
-beforeAll(() => {
-  folder = mkdtempSync(join(tmpdir(), 'mandate-bench-test-'))
-})
-afterAll(() => rmSync(folder, { recursive: true, force: true }))
-
-describe('bench failover', () => {
-  it(
-    'prints a row with every promised field, and the records from which it was calculated',
-    async () => {
-      const raw = join(folder, 'raw.ndjson')
-      const { code, stdout, stderr } = await run(
-        ...(['failover', '--json', '--trials', '2', '--only', 'SIGKILL, time, fast', '--raw', raw] as const),
-      )
-      expect(code, stderr).toBe(0)
-      const result = JSON.parse(stdout) as { rows: { label: string }[] }
-      expect(result).toMatchObject({
-        schemaVersion: 1,
-        command: 'bench:failover',
-        version: expect.any(String),
-        machine,
-        at: anyNumber,
-        wallMs: anyNumber,
-      })
-      expect(result.rows.map(({ label }) => label)).toEqual(['SIGKILL, time, fast'])
-      const [row] = result.rows
-      expect(row).toMatchObject({
-        backend: 'raft',
-        kind: 'library',
-        peers: 3,
-        exclusivity: 'time',
-        signal: 'SIGKILL',
-        timing,
-        trials: 2,
-        completed: 2,
-        victimLedRaft: anyNumber,
-        failoverMs: samples(2),
-        rawMs: [anyNumber, anyNumber],
-        overlapMs: 0,
-        tokenRegressions: 0,
-        fsyncMs: { n: anyNumber },
-        falseElections: null,
-        quietMs: null,
-        goal: { p50: 180, p99: 350, mean: null },
-      })
-      expect(row).toHaveProperty('victimRssMiB')
-      expect(row).toHaveProperty('met', expect.any(Boolean))
-
-      const records = readFileSync(raw, 'utf8').trimEnd().split('\n')
-      const parsed = records.map((line) => JSON.parse(line) as Record<string, unknown>)
-      for (const record of parsed) {
-        expect(record).toMatchObject({ at: anyNumber, pid: anyNumber, id: expect.any(String) })
-        expect(record).toHaveProperty('event')
-        expect(record).toHaveProperty('token')
-      }
-      expect(parsed.filter(({ event }) => event === 'SIGKILL').length).toBeGreaterThanOrEqual(2)
-    },
-    patienceMs,
-  )
-
-  it('lists the rows if an unknown one was requested', async () => {
-    const { code, stderr } = await run('failover', '--only', 'no such row')
-    expect(code).toBe(64)
-    expect(stderr).toContain('SIGKILL, token, fast')
-  })
 })
 
 describe('bench detection', () => {
@@ -174,55 +98,5 @@ describe('npm run bench', () => {
       expect(readFileSync(page, 'utf8')).toBe(before)
     },
     2 * patienceMs,
-  )
-})
-
-describe('bench scale', () => {
-  it(
-    'prints every promised field',
-    async () => {
-      const { code, stdout, stderr } = await run('scale', '--json', '--quick')
-      expect(code, stderr).toBe(0)
-      expect(JSON.parse(stdout)).toMatchObject({
-        schemaVersion: 1,
-        command: 'bench:scale',
-        version: expect.any(String),
-        machine,
-        bytesPerElection: anyNumber,
-        idlePercent: anyNumber,
-        heldPercent: anyNumber,
-        takeoverMs: anyNumber,
-        crowdPercent: anyNumber,
-        standing: anyNumber,
-        lostBeside: anyNumber,
-        lostInCrowd: anyNumber,
-      })
-    },
-    patienceMs,
-  )
-})
-
-describe('bench start', () => {
-  it(
-    'prints every promised field',
-    async () => {
-      const { code, stdout, stderr } = await run('start', '--json', '--quick')
-      expect(code, stderr).toBe(0)
-      const result = JSON.parse(stdout) as { made: number; changes: number }
-      expect(result).toMatchObject({
-        schemaVersion: 1,
-        command: 'bench:start',
-        version: expect.any(String),
-        machine,
-        folderBytes: anyNumber,
-        listensMs: anyNumber,
-        leadsMs: anyNumber,
-        cpuMs: anyNumber,
-        rssBeforeBytes: anyNumber,
-        peakRssBytes: anyNumber,
-      })
-      expect(result.made).toBeGreaterThanOrEqual(result.changes)
-    },
-    patienceMs,
   )
 })
