@@ -1,6 +1,6 @@
 /**
  * The end of a run of the whole stack, for the playground. A browser cannot run the stack, so this file says what happened.
- * docs/internals/verification.md describes the format.
+ * simulator/README.md describes the format.
  */
 import type { Finding } from '../plan/run-link.ts'
 import type { Line } from '../sweep/summary.ts'

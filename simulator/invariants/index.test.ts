@@ -23,8 +23,8 @@ describe('the list of invariants', () => {
       expect(claim).toMatch(/^[^(]+(?:\((?:S\d|L\d|A\d|Raft|Dissertation|support)[^)]*\))?\.$/)
   })
 
-  it('is the same as in docs/internals/verification.md', () => {
-    const page = readFileSync(join(import.meta.dirname, '../../docs/internals/verification.md'), 'utf8')
+  it('is the same as in simulator/README.md', () => {
+    const page = readFileSync(join(import.meta.dirname, '../../simulator/README.md'), 'utf8')
     const [, section = ''] = page.split('## What is checked')
     const rows = section.split('\n').filter((line) => line.startsWith('| ') && line.split('|').length === 5)
     const named = rows.flatMap((row) =>

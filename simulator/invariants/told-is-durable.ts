@@ -1,7 +1,7 @@
 /**
  * Persist before send, for engines without a log. A ballot is promised or accepted only below a ceiling that is on the
- * disk (docs/internals/paxos.md). A vote, a withdrawal and a reopening are sent only after they are written
- * (docs/internals/bully.md).
+ * disk (src/protocols/paxos/README.md). A vote, a withdrawal and a reopening are sent only after they are written
+ * (src/protocols/bully/README.md).
  */
 import type { BullyMessage, BullyRecord } from '../../src/protocols/bully/types.ts'
 import type { HistoryEvent } from '../history/history.ts'

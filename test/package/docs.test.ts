@@ -6,17 +6,15 @@ import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { deriveFigures } from '../support/lease-figures.ts'
 import { timingPresets } from '../../src/lease/timing.ts'
+import { listFiles } from '../../scripts/check-text.mjs'
 import { snippetsOf } from '../../scripts/snippets.mjs'
 
 const root = resolve(import.meta.dirname, '../..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
+/** The pages at the top, the manual, and the design notes beside the code. */
 function pagesOf(folder: string): string[] {
-  const docs = join(folder, 'docs')
-  const inDocs = existsSync(docs) ? readdirSync(docs, { recursive: true, encoding: 'utf8' }) : []
-  return [...readdirSync(folder), ...inDocs.map((name) => `docs/${name}`)].filter((name) =>
-    name.endsWith('.md'),
-  )
+  return listFiles(folder).filter((path) => path.endsWith('.md') && !path.startsWith('examples/'))
 }
 
 /** The page without code blocks and HTML comments, whose brackets are not links. */
@@ -106,7 +104,9 @@ describe('the pages', () => {
     const files = readdirSync(join(root, 'src'), { recursive: true, encoding: 'utf8' })
     const citations = files
       .filter((name) => name.endsWith('.ts'))
-      .flatMap((name) => [...read(`src/${name}`).matchAll(/(?:"([^"\n]+)" in )?(docs\/[\w/-]+\.md)/g)])
+      .flatMap((name) => [
+        ...read(`src/${name}`).matchAll(/(?:"([^"\n]+)" in )?((?:docs|src)\/[\w/-]+\.md)/g),
+      ])
     const broken = citations.filter(
       ([, heading, page = '']) =>
         !existsSync(join(root, page)) || (heading !== undefined && !read(page).includes(`# ${heading}\n`)),

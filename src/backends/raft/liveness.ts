@@ -1,6 +1,6 @@
 /**
- * Keeps one session supported (A1 to A3 in docs/internals/leases.md). It sends a numbered keepalive to every voter once
- * per heartbeat, and derives from their answers the instant from which the lease counts.
+ * Keeps one session supported (A1 to A3 in src/protocols/support/README.md). It sends a numbered keepalive to every
+ * voter once per heartbeat, and derives from their answers the instant from which the lease counts.
  */
 import { grantorSilenceMs } from '../../lease/deadline.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'

@@ -1,7 +1,7 @@
 /**
  * Decides whether this peer may vote. Peers that have lost their data must not elect a second leader while the first is
  * alive. Every cluster therefore begins with a founding, or bootstrap, and a peer without data is blank until it takes
- * part in one (`blank-membership.ts`). `docs/internals/founding.md` explains the rules.
+ * part in one (`blank-membership.ts`). `src/cluster/membership/README.md` explains the rules.
  *
  * 1. Only peers of the same founding work together. A data directory takes part in just one founding, once.
  * 2. If the members know a blank peer, an engine that can replace members admits it immediately (`letsReplace`).

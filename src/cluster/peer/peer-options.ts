@@ -22,7 +22,7 @@ export interface PeerTiming {
 
 /**
  * `fixed` uses the configured timeouts. `adaptive` shortens them where the measured network allows it
- * (docs/internals/failure-detection.md).
+ * (src/protocols/detector/README.md).
  */
 export type TuningMode = 'fixed' | 'adaptive'
 

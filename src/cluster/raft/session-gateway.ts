@@ -1,8 +1,8 @@
 /**
  * Serves the sessions that are attached to this peer, from its own process and from clients. It repeats their commands
  * to the arbiter, which is at the Raft leader, until the log answers. It relays their keepalives to every voter (A7 in
- * docs/internals/leases.md), and reports to them what the applied log decided. It stores nothing for them: a session
- * that loses its gateway attaches to another one, and gets its whole state there.
+ * src/protocols/support/README.md), and reports to them what the applied log decided. It stores nothing for them:
+ * a session that loses its gateway attaches to another one, and gets its whole state there.
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Keepalive, SessionKey, SupportMessage } from '../../protocols/support/types.ts'

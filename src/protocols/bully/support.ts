@@ -1,4 +1,4 @@
-/** Sessions open, stay alive and end by a majority of the voters. `docs/internals/leases.md#support` has the rules. */
+/** Sessions open, stay alive and end by a majority of the voters (`src/protocols/support/README.md#support`). */
 import { voteResult } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
 import type { Keepalive, SessionKey, VoterInput } from '../support/types.ts'

@@ -1,6 +1,6 @@
 /**
- * The inputs, effects and records of a peer in the quorum variant of bully. `docs/internals/bully.md` describes the
- * protocol.
+ * The inputs, effects and records of a peer in the quorum variant of bully. `src/protocols/bully/README.md`
+ * describes the protocol.
  */
 import type { PeerId } from '../quorum/types.ts'
 import type {

@@ -1,6 +1,6 @@
 /**
  * A failure detector learns from a peer's messages how long the peer may stay silent before it is suspected. A
- * suspicion may start an election, but never ends a lease. `docs/internals/failure-detection.md` compares the
+ * suspicion may start an election, but never ends a lease. `src/protocols/detector/README.md` compares the
  * detectors.
  *
  * Silence is measured from the latest message, with the watcher's `clock.monotonicMs()`. Before the watcher suspects a

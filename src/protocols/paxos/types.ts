@@ -1,6 +1,6 @@
 /**
- * PaxosLease with the paper's gaps closed (`docs/internals/paxos.md`). Each session has a proposer, and each peer an
- * acceptor. These are their messages, and the record that an acceptor writes.
+ * PaxosLease with the paper's gaps closed (`src/protocols/paxos/README.md`). Each session has a proposer, and each
+ * peer an acceptor. These are their messages, and the record that an acceptor writes.
  */
 import type { PeerId } from '../quorum/types.ts'
 import type { LeaseBounds, SessionKey } from '../support/types.ts'

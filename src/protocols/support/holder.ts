@@ -5,7 +5,7 @@
  *
  * Because the voters may change, each acknowledgement names the configuration in its voter's log. It counts for that
  * configuration, and for all newer ones in which the peer has the same disk. If a majority of a configuration names
- * nothing newer, its successor had not been committed when they answered (`docs/internals/leases.md#support`).
+ * nothing newer, its successor had not been committed when they answered (`src/protocols/support/README.md#support`).
  */
 import { MandateError } from '../../errors.ts'
 import { quorumIndex } from '../quorum/majority.ts'

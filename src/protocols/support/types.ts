@@ -1,5 +1,5 @@
 /**
- * Support decides when a session's lease has ended (`docs/internals/leases.md#support`). The holder computes its
+ * Support decides when a session's lease has ended (`src/protocols/support/README.md#support`). The holder computes its
  * deadline from acknowledgements. A voter promises not to withdraw before the session was silent for its lease.
  */
 import type { LoggedConfiguration, PeerId } from '../quorum/types.ts'

@@ -1,6 +1,6 @@
 /**
  * The inputs, effects and records of a peer of the classic bully (Garcia-Molina 1982). Without a quorum, each side of a
- * network partition has its own leader. `docs/internals/bully.md` describes the protocol.
+ * network partition has its own leader. `src/protocols/bully/README.md` describes the protocol.
  */
 import type { PeerId } from '../../quorum/types.ts'
 import type { LeaseBounds, SessionKey } from '../../support/types.ts'

@@ -1,6 +1,6 @@
 /**
  * The acceptor of PaxosLease, of which each peer runs one. It accepts an owner for each instance, and keeps it while it
- * supports the owner's session. `docs/internals/paxos.md` describes the protocol.
+ * supports the owner's session. `src/protocols/paxos/README.md` describes the protocol.
  *
  * A promise says that the instance is empty here, and that no lower ballot will be accepted, so an old proposal cannot
  * bring back a dropped owner. Accepted owners are not written to disk. Instead, after a restart:

@@ -1,6 +1,6 @@
 /**
  * The proposer of PaxosLease, of which each session runs one. It campaigns for any number of instances, and one
- * keepalive renews all that the session owns. `docs/internals/paxos.md` describes the protocol.
+ * keepalive renews all that the session owns. `src/protocols/paxos/README.md` describes the protocol.
  */
 import type { PeerId } from '../../quorum/types.ts'
 import { sent } from '../../support/holder.ts'
