@@ -104,7 +104,7 @@ test('the history keeps the last ten runs, newest first and with short errors', 
   const { history } = await recordIn(world, a)
   expect(history.map(({ tick }) => tick)).toEqual([13, 12, 11, 10, 9, 8, 7, 6, 5, 4])
   expect(history.slice(1, 3)).toMatchObject([
-    { outcome: 'failed', replica: 'a', attempt: 1, error: 'x'.repeat(120), triggered: false },
+    { outcome: 'failed', replica: 'a', attempt: 1, error: `${'x'.repeat(119)}…`, triggered: false },
     { outcome: 'succeeded', startedAt: START + 1000, durationMs: 100, error: null },
   ])
   expect(world.space.arbiter.memos.get('jobs.job.report')!.length).toBeLessThan(1200)
