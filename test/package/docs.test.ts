@@ -14,7 +14,8 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
 /** The pages at the top, the manual, and the design notes beside the code. */
 function pagesOf(folder: string): string[] {
-  return listFiles(folder).filter((path) => path.endsWith('.md') && !path.startsWith('examples/'))
+  const paths: string[] = listFiles(folder)
+  return paths.filter((path) => path.endsWith('.md') && !path.startsWith('examples/'))
 }
 
 /** The page without code blocks and HTML comments, whose brackets are not links. */
