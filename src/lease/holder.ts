@@ -120,12 +120,16 @@ function renew<V extends VersionValue>(state: LeaseState<V>, phase: Leading<V>, 
     next,
     grant.version,
     (id) => ({ ...phase, request: { is: 'renewal', id, next } }),
-    attemptMs(state, grant, now),
+    remainingMs(state, grant, now),
   )
 }
 
 function check<V extends VersionValue>(state: LeaseState<V>, phase: Leading<V>, now: Now): Step<V> {
-  return read(state, (id) => ({ ...phase, request: { is: 'check', id } }), attemptMs(state, phase.grant, now))
+  return read(
+    state,
+    (id) => ({ ...phase, request: { is: 'check', id } }),
+    remainingMs(state, phase.grant, now),
+  )
 }
 
 function renewed<V extends VersionValue>(
@@ -212,11 +216,6 @@ function end<V>(state: LeaseState<V>, reason: LossReason, cause?: unknown): Step
 
 function remainingMs(state: LeaseState<unknown>, grant: Grant<unknown>, now: Now): number {
   return validityOf(grant, state.settings) - now.elapsedMs(grant.sentAt)
-}
-
-/** Limits a request's timeout, so that a hanging one does not outlast the deadline. */
-function attemptMs(state: LeaseState<unknown>, grant: Grant<unknown>, now: Now): number {
-  return Math.min(state.settings.attemptMs, remainingMs(state, grant, now))
 }
 
 function armDeadline<V>(state: LeaseState<V>, grant: Grant<V>, now: Now): LeaseEffect<V> {

@@ -1,5 +1,6 @@
 import type { Instant } from '../seams/clock.ts'
 import type { ClockBounds } from './deadline.ts'
+import type { Latency } from './latency.ts'
 import type { Hinted, Observation } from './observation.ts'
 import type { Identity, LeaseRecord, LeaseWrite, Metadata } from './record.ts'
 
@@ -12,7 +13,7 @@ export interface LeaseSettings extends Identity, ClockBounds {
   readonly renewDeadlineMs: number
   /** A holder renews this long after it sent its last successful write. */
   readonly renewMs: number
-  /** How long one request may take. */
+  /** How long one request may take, unless the store is slow. See `latency.ts`. */
   readonly attemptMs: number
   /** The longest pause between two attempts of a holder. */
   readonly retryMs: number
@@ -142,6 +143,8 @@ export interface LeaseState<Version> {
   readonly phase: Phase<Version>
   /** The metadata of the next write. */
   readonly metadata: Metadata
+  /** The driver measures it, and updates it before each step. */
+  readonly latency: Latency
   readonly lastRequest: number
   /** The number of consecutive failed attempts. */
   readonly failures: number

@@ -12,6 +12,7 @@
  */
 import { look, stepCandidate } from './candidate.ts'
 import { stepHolder } from './holder.ts'
+import { NO_LATENCY } from './latency.ts'
 import type { LeaseInput, LeaseSettings, LeaseState, Now, Step } from './machine-types.ts'
 import type { Metadata, VersionValue } from './record.ts'
 import { stay } from './requests.ts'
@@ -24,6 +25,7 @@ export function newCandidacy<V extends VersionValue>(
     settings,
     phase: { is: 'idle' },
     metadata,
+    latency: NO_LATENCY,
     lastRequest: 0,
     failures: 0,
     announced: false,

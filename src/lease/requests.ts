@@ -1,4 +1,5 @@
 /** Helpers for the requests and stops that all parts of the state machine share. */
+import { attemptLimitMs } from './latency.ts'
 import type { LeaseEffect, LeaseState, Phase, Step } from './machine-types.ts'
 import type { LeaseRecord } from './record.ts'
 
@@ -11,12 +12,16 @@ export function first<V>(effects: readonly LeaseEffect<V>[], step: Step<V>): Ste
   return { state: step.state, effects: [...effects, ...step.effects] }
 }
 
-/** Sends a read. `phase` gets the number that its answer will have. */
+/**
+ * Sends a read. `phase` gets the number that its answer will have. A holder passes the rest of its grant as `withinMs`,
+ * so that a hanging request does not outlast the deadline.
+ */
 export function read<V>(
   state: LeaseState<V>,
   phase: (request: number) => Phase<V>,
-  timeoutMs: number = state.settings.attemptMs,
+  withinMs: number = Infinity,
 ): Step<V> {
+  const timeoutMs = Math.min(withinMs, attemptLimitMs(state.settings.attemptMs, state.latency.read))
   const request = state.lastRequest + 1
   return stay({ ...state, lastRequest: request, phase: phase(request) }, { type: 'read', request, timeoutMs })
 }
@@ -26,8 +31,9 @@ export function write<V>(
   next: LeaseRecord,
   expect: V,
   phase: (request: number) => Phase<V>,
-  timeoutMs: number = state.settings.attemptMs,
+  withinMs: number = Infinity,
 ): Step<V> {
+  const timeoutMs = Math.min(withinMs, attemptLimitMs(state.settings.attemptMs, state.latency.write))
   const request = state.lastRequest + 1
   return stay(
     { ...state, lastRequest: request, phase: phase(request) },

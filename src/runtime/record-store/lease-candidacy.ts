@@ -3,6 +3,7 @@
  * results.
  */
 import { isError, isMandateError, MandateError, messageOf } from '../../errors.ts'
+import { attemptLimitMs, type Latency } from '../../lease/latency.ts'
 import { freeing, leftBehind } from '../../lease/leaving.ts'
 import type {
   LeaseEffect,
@@ -18,15 +19,15 @@ import { publish } from '../../observability/channels.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv, Metadata } from '../../contract/backend.ts'
-import type { LeaseRecord, LeaseSeen, LeaseStore, LeaseWrite } from './lease-store.ts'
+import type { LeaseRecord, LeaseSeen, LeaseWrite } from './lease-store.ts'
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
 import { deferred } from '../../waiting/deferred.ts'
-import { askStore } from './ask-store.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
+import type { StoreRequests } from './store-requests.ts'
 
 export interface LeaseCandidacyHost<V> {
-  readonly store: LeaseStore<V>
+  readonly requests: StoreRequests<V>
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
   readonly settings: LeaseSettings
@@ -136,7 +137,7 @@ export class LeaseCandidacy<V extends VersionValue> {
     if (input.type === 'read-done' && input.outcome.is === 'read') this.#lookForRival(input.outcome)
     const { clock } = this.#host.env
     const now = { monotonicMs: clock.monotonicMs(), elapsedMs: clock.elapsedMs.bind(clock) }
-    const { state, effects } = stepLease(this.#state, input, now)
+    const { state, effects } = stepLease({ ...this.#state, latency: this.#host.requests.latency }, input, now)
     this.#state = state
     for (const effect of effects) if (!this.#claim.signal.aborted) this.#perform(effect)
   }
@@ -203,26 +204,25 @@ export class LeaseCandidacy<V extends VersionValue> {
     )
   }
 
-  async #read(timeoutMs: number = this.#host.settings.attemptMs): Promise<LeaseSeen<V>> {
-    const { store, env, settings, allowed } = this.#host
+  #limitMs(kind: keyof Latency): number {
+    const { settings, requests } = this.#host
+    return attemptLimitMs(settings.attemptMs, requests.latency[kind])
+  }
+
+  async #read(timeoutMs = this.#limitMs('read')): Promise<LeaseSeen<V>> {
+    const { requests, settings, allowed } = this.#host
     const limits = { timeoutMs, signal: this.#closed.signal }
-    const seen = await askStore(env.clock, limits, (signal) => store.read(settings.election, { signal }))
+    const seen = await requests.read(settings.election, limits)
     allowed.add(`read ${settings.election}`)
     this.#watch.seen(seen.version)
     return seen
   }
 
-  async #write(
-    next: LeaseRecord,
-    expect: V,
-    timeoutMs: number = this.#host.settings.attemptMs,
-  ): Promise<LeaseWrite<V>> {
-    const { store, env, settings, allowed } = this.#host
+  async #write(next: LeaseRecord, expect: V, timeoutMs = this.#limitMs('write')): Promise<LeaseWrite<V>> {
+    const { requests, settings, allowed } = this.#host
     const limits = { timeoutMs, signal: this.#closed.signal }
     try {
-      const written = await askStore(env.clock, limits, (signal) =>
-        store.write(settings.election, next, expect, { signal }),
-      )
+      const written = await requests.write(settings.election, next, expect, limits)
       if (written.is === 'applied') {
         allowed.add(`write ${settings.election}`)
         this.#watch.seen(written.version)

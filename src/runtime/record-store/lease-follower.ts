@@ -1,6 +1,7 @@
 /** Observes lease records, with one reading loop for each election, however many observers it has. */
 import { follow, newFollower } from '../../lease/following.ts'
 import type { Followed, Follower, FollowerSettings } from '../../lease/following.ts'
+import { attemptLimitMs } from '../../lease/latency.ts'
 import type { ReadOutcome } from '../../lease/machine-types.ts'
 import { showsHint } from '../../lease/observation.ts'
 import type { Hinted } from '../../lease/observation.ts'
@@ -8,12 +9,12 @@ import type { VersionValue } from '../../lease/record.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv, ObserveEvents } from '../../contract/backend.ts'
-import type { LeaseSeen, LeaseStore } from './lease-store.ts'
-import { askStore } from './ask-store.ts'
+import type { LeaseSeen } from './lease-store.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
+import type { StoreRequests } from './store-requests.ts'
 
 export interface FollowerHost<V> {
-  readonly store: LeaseStore<V>
+  readonly requests: StoreRequests<V>
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
   readonly settings: FollowerSettings & { readonly attemptMs: number }
@@ -94,12 +95,12 @@ class FollowLoop<V extends VersionValue> {
   }
 
   async #look(): Promise<void> {
-    const { store, env, settings } = this.#host
+    const { requests, settings } = this.#host
     this.#timer?.cancel()
     this.#isReading = true
     this.#hinted = 'no'
-    const limits = { timeoutMs: settings.attemptMs, signal: this.#stopped.signal }
-    const read = askStore(env.clock, limits, (signal) => store.read(this.#election, { signal }))
+    const timeoutMs = attemptLimitMs(settings.attemptMs, requests.latency.read)
+    const read = requests.read(this.#election, { timeoutMs, signal: this.#stopped.signal })
     const outcome = await read.then(
       (seen): ReadOutcome<V> => ({ is: 'read', ...seen }),
       (error: unknown): ReadOutcome<V> => ({ is: 'failed', error }),

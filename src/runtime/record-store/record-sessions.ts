@@ -8,6 +8,7 @@ import type { Claim, SessionDriver } from '../session/store-driver.ts'
 import { LeaseCandidacy } from './lease-candidacy.ts'
 import { LeaseFollowers } from './lease-follower.ts'
 import { RecordWatches } from './lease-watch.ts'
+import { StoreRequests } from './store-requests.ts'
 
 export interface RecordSessionOptions {
   readonly timing: LeaseTiming
@@ -15,7 +16,7 @@ export interface RecordSessionOptions {
   readonly renewDeadlineMs?: number
   /** A leader renews this long after it sent its last successful write, in ms. @default a third of the lease */
   readonly renewMs?: number
-  /** How long one request may take, in ms. @default `renewMs` */
+  /** How long one request may take, in ms, and up to half as long again while the store is slow. @default `renewMs` */
   readonly attemptMs?: number
   /** The longest pause of a leader between two attempts, in ms. @default `renewMs` */
   readonly retryMs?: number
@@ -38,6 +39,7 @@ export class RecordSessions<V extends VersionValue> {
   readonly #store: LeaseStore<V>
   readonly #env: BackendEnv
   readonly #options: RecordSessionOptions
+  readonly #requests: StoreRequests<V>
   readonly #watches: RecordWatches<V>
   readonly #followers: LeaseFollowers<V>
   readonly #allowed = new Set<string>()
@@ -48,8 +50,9 @@ export class RecordSessions<V extends VersionValue> {
     this.#env = env
     this.#options = options
     const settings = leaseDurations(options)
+    this.#requests = new StoreRequests(store, env.clock)
     this.#watches = new RecordWatches(store, env, settings.pollMs)
-    this.#followers = new LeaseFollowers({ store, env, watches: this.#watches, settings })
+    this.#followers = new LeaseFollowers({ requests: this.#requests, env, watches: this.#watches, settings })
   }
 
   /** `incarnation` distinguishes this process from others with its candidate id. @throws INVALID_OPTIONS */
@@ -63,7 +66,7 @@ export class RecordSessions<V extends VersionValue> {
     const durations = leaseDurations({ ...this.#options, ...own }, request.leaseMs)
     const candidacies = new Map<Claim, LeaseCandidacy<V>>()
     const identity = { id: request.candidateId, incarnation, preferenceMs: durations.renewMs }
-    const host = { store: this.#store, env: this.#env, watches: this.#watches, allowed: this.#allowed }
+    const host = { requests: this.#requests, env: this.#env, watches: this.#watches, allowed: this.#allowed }
     return {
       scope: this.#store.scope,
       grantedMs: undefined,

@@ -1,0 +1,22 @@
+/**
+ * How long a request may take. The limit is normally short, so that a holder has time to repeat a request that hangs.
+ * A store that is merely slow would miss that limit every time, so it grows with the duration of the latest request.
+ */
+
+/** How long the latest read and write took, in ms. They are kept apart because a busy store often still reads quickly. */
+export interface Latency {
+  readonly read: number
+  readonly write: number
+}
+
+export const NO_LATENCY: Latency = { read: 0, write: 0 }
+
+/**
+ * This stretches a third of the renew deadline to a half. Slower writes could not keep a leadership, because each grant
+ * has to cover its own write and the next one.
+ */
+const HEADROOM = 1.5
+
+export function attemptLimitMs(attemptMs: number, latestMs: number): number {
+  return Math.max(attemptMs, HEADROOM * Math.min(latestMs, attemptMs))
+}
