@@ -137,9 +137,9 @@ export function checkStoreOptions(guard: string, options: object, names: readonl
 
 const warnings = new Set<string>()
 
-export function warnOnce(text: string): void {
-  if (!warnings.has(text)) process.emitWarning(text, { type: 'MandateWarning' })
-  warnings.add(text)
+export function warnOnce(text: string, topic = text): void {
+  if (!warnings.has(topic)) process.emitWarning(text, { type: 'MandateWarning' })
+  warnings.add(topic)
 }
 
 /** Warns of unknown fields, such as a misspelt `version`. They are not refused, because programs may add their own. */

@@ -63,6 +63,33 @@ it('treats a closed connection as a refusal, unless the leadership is known to b
   expect([codeWhile(true), codeWhile(false)]).toEqual([undefined, 'LEADERSHIP_LOST'])
 })
 
+it.each([
+  [undefined, 'Database connection provided by a query runner was already released', 'LEADERSHIP_LOST'],
+  ['08P01', 'server conn crashed?', 'LEADERSHIP_LOST'],
+  ['08P01', 'bind message supplies 0 parameters', undefined],
+])('translates the error %s "%s" into %s', (code, message, expected) => {
+  const cause = Object.assign(new Error(message), { code })
+  for (const error of [cause, new Error('Failed query', { cause })])
+    expect(guards.table.refusalOf(error, fence)?.code).toBe(expected)
+})
+
+it('relays the warning of the check once, from a client or from the connections of a pool', async () => {
+  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  const client = Object.assign(new EventEmitter(), { query: async () => ({ rows: [] }) })
+  const [pool, pooled] = [new EventEmitter(), new EventEmitter()]
+  const guard = postgresGuard({ elections: 'mandate', pool })
+  for (let round = 0; round < 2; round++) {
+    await guard.check(client, fence)
+    pool.emit('acquire', pooled)
+  }
+  expect([client, pooled].map((each) => each.listenerCount('notice'))).toEqual([1, 1])
+  pooled.emit('notice', { code: '01000', message: 'of the application' })
+  pooled.emit('notice', { code: '01MD1', message: 'first' })
+  client.emit('notice', { code: '01MD1', message: 'second' })
+  expect(warn.mock.calls.map(([warning]) => warning)).toEqual(['first'])
+})
+
 it('listens once for the errors of a pool and of each of its connections', () => {
   const [pool, client] = [new EventEmitter(), new EventEmitter()]
   for (const table of ['a', 'b']) {

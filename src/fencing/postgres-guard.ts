@@ -13,9 +13,17 @@ import {
   WAS_ACCEPTED,
 } from './postgres/checks.ts'
 import type { CheckOptions } from './postgres/checks.ts'
-import { assertInside, protectPool, rowsOf, surviveTermination, warnOfClient } from './postgres/client.ts'
+import {
+  assertInside,
+  protectPool,
+  relayWarning,
+  rowsOf,
+  surviveTermination,
+  warnOfClient,
+} from './postgres/client.ts'
 import type { PostgresClient, PostgresGuardPool } from './postgres/client.ts'
 import { driverError, isClosedConnection } from './postgres/failures.ts'
+import { REMEDY } from './postgres/stale-transactions.ts'
 
 export type { PostgresClient, PostgresGuardPool }
 
@@ -30,7 +38,7 @@ export interface PostgresGuardOptions {
   /**
    * A fixed limit in ms on how long a checked transaction may be idle, unless the server has a limit already.
    * PostgreSQL then closes the connection, even that of a valid leader. With 0, the transaction is never ended.
-   * @default no limit while the leadership is valid; afterwards the successor ends the transaction
+   * @default no limit while the leadership is valid; afterwards the successor ends the transaction, if its login may
    */
   readonly idleMs?: number | undefined
   /**
@@ -152,6 +160,7 @@ function transactionEntry(table: string, fixIfMissing: string): (client: Postgre
     if (mayBeOutside) await assertInside(client, table, fixIfMissing)
     known.add(client)
     surviveTermination(client)
+    relayWarning(client)
   }
 }
 
@@ -194,7 +203,8 @@ function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =
     `postgresGuard: the leader of '${election}' waits for an open transaction of an earlier leader, or for its own first one. ` +
-    `If an earlier leader hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}`
+    `If an earlier leader hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}. ` +
+    `If the replicas have different logins, ${REMEDY}`
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 

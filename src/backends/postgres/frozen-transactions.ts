@@ -4,7 +4,7 @@
  */
 import type { BackendEnv } from '../../contract/backend.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
-import { staleTransactions, terminate } from '../../fencing/postgres/stale-transactions.ts'
+import { REMEDY, staleTransactions, terminate } from '../../fencing/postgres/stale-transactions.ts'
 import type { Call, RowVersion } from '../database/election-table.ts'
 import type { SqlRequests } from '../database/sql-requests.ts'
 import { tablesOf } from './schema.ts'
@@ -53,7 +53,7 @@ export class FrozenTransactions {
       if (!isMandateError(cause, 'FORBIDDEN') || this.#hasReported) return
       this.#hasReported = true
       const reason = 'this role may not end the transactions of a former leader'
-      const message = `${reason}, so it waits for their idle limit: to take over sooner, grant it the role that writes`
+      const message = `${reason}, so nobody may lead until they end: ${REMEDY}`
       const error = new MandateError('FORBIDDEN', message, { reason }, { cause })
       this.#env.report({ during: 'waiting for a transaction to end', error })
     }

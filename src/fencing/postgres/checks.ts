@@ -8,8 +8,10 @@ import {
   backendMaySignal,
   IDLE_SETTING,
   limitIdleTime,
+  REMEDY,
   staleTransactions,
   terminate,
+  warnIfUnbounded,
 } from './stale-transactions.ts'
 
 /** SQLSTATE codes. PostgreSQL leaves the class MD to applications. */
@@ -37,7 +39,8 @@ export interface CheckOptions {
 export function electionCheck(fence: Fence, { name, idleMs }: CheckOptions): string {
   const backstop = `IF NOT (is_marked AND (${backendMaySignal('leader.id')})) THEN
     ${limitIdleTime('leader.lease')}
-  END IF;`
+  END IF;
+  ${warnIfUnbounded(`${name}_session`)}`
   // The check also reads the session and the resignation record. Otherwise a former leader's overlapping transactions
   // could keep the row locked forever.
   return block(`DECLARE ${variablesOf(fence)}
@@ -95,7 +98,7 @@ BEGIN
         PERFORM set_config('role', own_role, true);
       END IF;
     EXCEPTION WHEN insufficient_privilege THEN
-      RAISE WARNING 'mandate: cannot end a transaction of the former leader of %: %', own_election, SQLERRM;
+      RAISE WARNING 'mandate: cannot end a transaction of the former leader of % (%): ${REMEDY}', own_election, SQLERRM;
     END;
     BEGIN
       PERFORM set_config('lock_timeout', ceil(extract(epoch FROM least(patience,

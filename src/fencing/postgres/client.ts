@@ -1,11 +1,13 @@
 /** What the guard needs from the application's connection, and the differences between drivers and ORMs. */
 import type { EventEmitter } from 'node:events'
+import { fieldsOf } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
 import { NOT_SHOWN, invalidOption } from '../../input/invalid-option.ts'
 import { isRecord } from '../../input/values.ts'
 import { warnOnce } from '../guard.ts'
 import { NO_ACTIVE_TRANSACTION } from './checks.ts'
 import { driverError } from './failures.ts'
+import { CANNOT_BE_ENDED } from './stale-transactions.ts'
 
 const UNDEFINED_TABLE = '42P01'
 
@@ -82,10 +84,20 @@ export function surviveTermination(client: PostgresClient & Partial<EventEmitter
   client.on?.('error', ignore).on('drain', onDrain)
 }
 
+function onNotice(notice: unknown): void {
+  const { code, message } = fieldsOf(notice)
+  if (code === CANNOT_BE_ENDED) warnOnce(String(message), CANNOT_BE_ENDED)
+}
+
+/** Turns the check's warning into one of the process, because `pg` drops the server's warnings unless somebody listens. */
+export function relayWarning(client: PostgresClient & Partial<EventEmitter>): void {
+  if (client.listeners?.('notice').includes(onNotice) === false) client.on?.('notice', onNotice)
+}
+
 const protectedEmitters = new WeakSet<object>()
 
 /**
- * Like `surviveTermination`, but for all connections of a pool, because the guard never sees those of an ORM.
+ * Like `surviveTermination` and `relayWarning`, but for all connections of a pool, because the guard never sees those of an ORM.
  * @throws INVALID_OPTIONS
  */
 export function protectPool(pool: PostgresGuardPool): void {
@@ -94,8 +106,12 @@ export function protectPool(pool: PostgresGuardPool): void {
     if (!protectedEmitters.has(emitter)) emitter.on('error', () => undefined)
     protectedEmitters.add(emitter)
   }
+  const onAcquire = (client: unknown): void => {
+    protect(client as EventEmitter)
+    relayWarning(client as PostgresClient)
+  }
   // Unlike `connect`, this event also covers the connections that are already open.
-  if (!protectedEmitters.has(pool)) pool.on('acquire', (client) => protect(client as EventEmitter))
+  if (!protectedEmitters.has(pool)) pool.on('acquire', onAcquire)
   protect(pool)
 }
 

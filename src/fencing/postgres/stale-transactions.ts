@@ -39,10 +39,38 @@ export function terminate(stale: string): string {
  */
 export const withLogin = (id: string, loginOid: string): string => `${id}.${loginOid}`
 
+const loginOf = (sessionId: string): string =>
+  `pg_get_userbyid(substring(${sessionId} FROM '[.]([0-9]+)')::oid)`
+
 /** Whether the backend that owns this session may signal the current connection. Sessions of 0.3.0 do not say. */
 export function backendMaySignal(sessionId: string): string {
-  const login = `pg_get_userbyid(substring(${sessionId} FROM '[.]([0-9]+)')::oid)`
+  const login = loginOf(sessionId)
   return `CASE WHEN coalesce(${login}, session_user) = session_user THEN true ELSE ${maySignal(login, 'session_user')} END`
+}
+
+/** What to do if a successor may not signal the writer. */
+export const REMEDY =
+  'GRANT pg_signal_backend TO the logins of all replicas, or to their group role, or set idleMs in postgresGuard()'
+
+/** The SQLSTATE of the warning below. The class 01 is that of warnings. */
+export const CANNOT_BE_ENDED = '01MD1'
+
+/**
+ * Statements that warn, once for each connection, if this transaction has no idle limit and a possible successor may
+ * not signal it. Setting a limit instead would end a valid leader's transactions whenever such a login is connected.
+ */
+export function warnIfUnbounded(sessionTable: string): string {
+  return `IF current_setting(${IDLE_SETTING}) = '0' AND current_setting('mandate.warned', true) IS DISTINCT FROM 'on' THEN
+    DECLARE successor text := (SELECT ${loginOf('s.id')} FROM ${sessionTable} s
+      WHERE s.expires_at > clock_timestamp() AND NOT ${backendMaySignal('s.id')} LIMIT 1);
+    BEGIN
+      IF successor IS NOT NULL THEN
+        PERFORM set_config('mandate.warned', 'on', false);
+        RAISE WARNING 'mandate: the login % may not end the transactions of %, so a leader that freezes in one would block that replica without limit: ${REMEDY}',
+          quote_ident(successor), quote_ident(session_user) USING ERRCODE = '${CANNOT_BE_ENDED}';
+      END IF;
+    END;
+  END IF;`
 }
 
 /** Statements that make the server end this transaction if its client freezes, or dies during a statement. */

@@ -1,6 +1,6 @@
 /** A former leader's guarded transaction holds up its successor only for a while, whatever it does and whoever owns it. */
 import { Client } from 'pg'
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { fenceOf, postgresGuard, type Fence, type PostgresGuard } from '../../../src/fencing/index.ts'
@@ -116,6 +116,78 @@ describe('with the election in the same database', () => {
     client.connection.stream.destroy()
     await leadership.resign()
     await candidate('killed', 'elector').campaign({ signal: AbortSignal.timeout(30_000) })
+  })
+})
+
+describe('with a login for each replica', () => {
+  async function replicas(prefix: string) {
+    const [one, two] = [`${prefix}_one`, `${prefix}_two`]
+    await server.run(`CREATE SCHEMA ${prefix} AUTHORIZATION owner`)
+    const failures: string[] = []
+    const [leader, standby] = [one, two].map((login) => {
+      const backend = postgres({
+        database: urlOf(login),
+        prefix: `${prefix}.mandate`,
+        leaseMs: 5000,
+        onBackgroundFailure: ({ error }) => void failures.push(String(error)),
+      })
+      onTestFinished(() => backend.close())
+      return createElection({ name: 'billing', backend })
+    })
+    for (const login of [one, two])
+      await server.run(`CREATE ROLE ${login} LOGIN IN ROLE owner; ALTER ROLE ${login} SET role = owner`)
+    const leadership = await leader!.campaign()
+    const addStandby = async () => {
+      const elected = standby!.campaign()
+      elected.catch(() => undefined)
+      const sessions = async () => (await server.run(`SELECT FROM ${prefix}.mandate_session`)).rows
+      await expect.poll(sessions, { timeout: 30_000 }).toHaveLength(2)
+      return { elected }
+    }
+    return { one, two, leadership, addStandby, failures }
+  }
+
+  it('warns once of a standby that could not end the transaction, and sets no limit', async () => {
+    const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    const { one, two, leadership, addStandby } = await replicas('warned')
+    const setting = 'idle_in_transaction_session_timeout'
+    /** Counts the server's warnings over two transactions of a new connection. */
+    const warnings = async (options: { idleMs?: number } = {}, first = ''): Promise<number> => {
+      const client = new Client(urlOf(one))
+      onTestFinished(() => client.end())
+      let count = 0
+      await client.on('notice', () => count++).connect()
+      for (let round = 0; round < 2; round++) {
+        await client.query(`BEGIN; ${first}`)
+        await postgresGuard({ elections: 'warned.mandate', ...options }).check(client, fenceOf(leadership))
+        if (first === '') expect(await show(client, setting)).toBe('0')
+        await client.query('COMMIT')
+      }
+      return count
+    }
+    expect(await warnings()).toBe(0)
+    await addStandby()
+    expect([await warnings({ idleMs: 0 }), await warnings({}, `SET ${setting} = '1h'`)]).toEqual([0, 0])
+    expect([await warnings(), await warnings()]).toEqual([1, 1])
+    expect(warn.mock.calls.map(([text]) => text)).toEqual([
+      expect.stringMatching(/login warned_two .* of warned_one, .*GRANT pg_signal_backend .*idleMs/),
+    ])
+    await server.run(`GRANT pg_signal_backend TO ${two}`)
+    expect(await warnings()).toBe(0)
+  })
+
+  it('names the grant in the log of the blocked successor, which then takes over', async () => {
+    const { one, two, leadership, addStandby, failures } = await replicas('blocked')
+    const client = await checked(postgresGuard({ elections: 'blocked.mandate' }), fenceOf(leadership), one)
+    const statement = sleepIn(client)
+    const { elected } = await addStandby()
+    await server.run(`DELETE FROM blocked.mandate_session WHERE id = (
+      SELECT session FROM blocked.mandate_election WHERE name = 'billing')`)
+    await expect.poll(() => failures.join(), { timeout: 40_000 }).toMatch(/GRANT pg_signal_backend .*idleMs/)
+    await server.run(`GRANT pg_signal_backend TO ${two}`)
+    await elected
+    expect(await statement).toMatchObject(ENDED)
   })
 })
 
