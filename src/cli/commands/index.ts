@@ -36,6 +36,7 @@ const runSettings = [
   settings.exclusivity,
   settings.lease,
   settings.grace,
+  settings.stopTimeout,
   settings.wait,
   settings.oncePer,
   settings.retryFailed,

@@ -30,6 +30,7 @@ export interface SettingValues extends ServeSettingValues {
   readonly exclusivity: Exclusivity
   readonly lease: number | undefined
   readonly grace: number
+  readonly stopTimeout: number | undefined
   readonly wait: number | undefined
   readonly oncePer: number | undefined
   readonly retryFailed: boolean
@@ -99,9 +100,15 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   grace: {
     flag: '--grace <duration>',
-    help: 'how long the command has to stop before it is killed',
+    help: 'how long the command has to stop before it is killed; it must fit into the lease',
     path: 'run.grace',
     fallback: 1000,
+    ...duration,
+  },
+  stopTimeout: {
+    flag: '--stop-timeout <duration>',
+    help: 'how long the command has in a planned stop, such as SIGTERM or a drain, while the lease is still renewed (default: --grace)',
+    path: 'run.stopTimeout',
     ...duration,
   },
   wait: {

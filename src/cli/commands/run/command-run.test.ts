@@ -1,4 +1,4 @@
-import { expect, onTestFinished, test, vi } from 'vitest'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { testCluster } from '../../../testing/test-cluster.ts'
 import { remainingUntil } from './warden-protocol.ts'
 import type { FromWarden, ToWarden } from './warden-protocol.ts'
@@ -159,11 +159,73 @@ test('keeps the exit code if `run` is asked to stop while the command stops for 
   })
   const ended = run.run()
   warden.tell({ type: 'started', pid: 1 })
-  run.giveUp('unhealthy')
+  run.unhealthy()
   run.stop('SIGTERM')
   warden.tell({ type: 'exited', code: 3, signal: null, leftover: false })
   warden.tell({ type: 'gone' })
   expect(await ended).toMatchObject({ is: 'lost', exit: { exitCode: 3 } })
+})
+
+describe('a planned stop', () => {
+  const graceMs = 1000
+
+  function running(stopTimeout: number) {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const warden = new Warden()
+    const lease = { leftMs: leaseMs }
+    const run = new CommandRun({
+      leadership: { remainingMs: () => lease.leftMs, lost: new Promise(() => undefined), resign, transfer },
+      command: { file: 'true', args: [], env: {} },
+      warden,
+      exclusivity: 'time',
+      leaseMs,
+      graceMs,
+      stopTimeout,
+      marginMs,
+      killSignal: 'SIGTERM',
+      log: { event: () => undefined, lost: () => undefined },
+    })
+    void run.run()
+    warden.tell({ type: 'started', pid: 1 })
+    const killsInMs = (): number =>
+      remainingUntil(warden.heard.findLast((message) => message.type === 'deadline')!.deadline)
+    return { run, warden, lease, killsInMs }
+  }
+
+  test('never gives the warden a deadline beyond the lease', () => {
+    const { run, killsInMs } = running(100 * leaseMs)
+    run.stop('SIGTERM')
+    expect(killsInMs()).toBeGreaterThan(leaseMs / 2)
+    expect(killsInMs()).toBeLessThanOrEqual(leaseMs - marginMs)
+  })
+
+  test('ends with the grace period once the lease was in danger, even if it is renewed after all', () => {
+    const { run, lease, killsInMs } = running(100 * leaseMs)
+    run.handOver('resigned', 'an operator asks')
+    for (lease.leftMs of [graceMs, leaseMs]) vi.advanceTimersByTime(250)
+    expect(killsInMs()).toBeLessThanOrEqual(graceMs)
+  })
+
+  test('is not cut short by a failing health check, and does not lengthen the stop for one', () => {
+    const [planned, sick] = [running(leaseMs), running(leaseMs)]
+    planned.run.stop('SIGTERM')
+    for (const { run } of [planned, sick]) run.unhealthy()
+    sick.run.stop('SIGTERM')
+    expect(planned.killsInMs()).toBeGreaterThan(leaseMs / 2)
+    expect(sick.killsInMs()).toBeLessThanOrEqual(graceMs)
+  })
+
+  test('signals processes outside the group at half time, or sooner if the lease is in danger', () => {
+    const { run, warden, lease } = running(100 * leaseMs)
+    const signals = () => warden.heard.filter(({ type }) => type === 'signal-strays')
+    run.stop('SIGTERM')
+    vi.advanceTimersByTime(leaseMs)
+    expect(signals()).toHaveLength(0)
+    lease.leftMs = graceMs
+    vi.advanceTimersByTime(graceMs)
+    expect(signals()).toHaveLength(1)
+  })
 })
 
 const resign = (): Promise<unknown> => Promise.resolve()

@@ -4,10 +4,14 @@
  *
  * The warden kills the command `marginMs` before the leadership ends. If the lease is not renewed, the command is asked
  * to stop `graceMs + marginMs` before that end, so that it gets its full grace period and is still dead in time.
+ *
+ * A planned stop may take longer than a lease, because renewals continue. It only adds a second limit: the warden never
+ * gets a deadline beyond the lease, so these rules hold throughout.
  */
 import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../../contract/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
+import { formatDuration } from '../../../input/duration.ts'
 import { unkillableWarning } from './command-warnings.ts'
 import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
@@ -43,6 +47,8 @@ export interface CommandRunOptions {
   readonly exclusivity: RunExclusivity
   readonly leaseMs: number
   readonly graceMs: number
+  /** The limit of a planned stop, in ms. @default `graceMs` */
+  readonly stopTimeout?: number | undefined
   readonly marginMs: number
   readonly killSignal: NodeJS.Signals
   readonly log: Pick<RunLog, 'event' | 'lost'>
@@ -60,6 +66,9 @@ export type CommandEnd =
 /** After these losses another candidate may already lead, so there is no time for a grace period. */
 const alreadyReplaced: readonly LossReason[] = ['transferred', 'superseded', 'revoked', 'health-check']
 
+/** How long a command gets to stop: the limit of a planned stop, the grace period, or no time at all. */
+type Allowance = 'planned' | 'grace' | 'none'
+
 export class CommandRun {
   readonly #options: CommandRunOptions
   readonly #kill: KillInstant
@@ -67,7 +76,8 @@ export class CommandRun {
   /** Why the command is asked to stop. */
   #stopping: { readonly for: 'shutdown' | 'loss' | 'leftover'; readonly signal: NodeJS.Signals } | undefined
   #lossReason: string | undefined
-  #hasGrace = true
+  /** Of all the allowances that were granted, the one that ends first. */
+  #allowance: Allowance | undefined
   #isShutdown = false
   #killAtWallMs = 0
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
@@ -123,16 +133,18 @@ export class CommandRun {
 
   /** Called when `run` was asked to stop. */
   stop(signal: NodeJS.Signals): void {
-    const { killSignal, graceMs } = this.#options
     this.#isShutdown = true
-    this.#askToStop('shutdown', signal === 'SIGTERM' ? killSignal : signal, graceMs)
+    this.#askToStop('shutdown', signal === 'SIGTERM' ? this.#options.killSignal : signal, 'planned')
   }
 
-  /** Stops the command, because the leadership is being given up for this reason. */
-  giveUp(reason: string, why?: string, graceMs = this.#options.graceMs): void {
-    if (this.#lossReason !== undefined || this.#state === 'over') return
-    this.#logLoss(reason, why)
-    this.#askToStop('loss', this.#options.killSignal, graceMs)
+  /** Stops the command for an operator's request or a drain. */
+  handOver(reason: string, why: string): void {
+    this.#stopForLoss('planned', reason, why)
+  }
+
+  /** A failing health check does not cut a planned stop short, because the stop itself may be what makes it fail. */
+  unhealthy(): void {
+    this.#stopForLoss(this.#allowance ?? 'grace', 'unhealthy')
   }
 
   forward(signal: NodeJS.Signals): void {
@@ -141,7 +153,7 @@ export class CommandRun {
 
   /** Kills the command without waiting for the rest of its grace period. */
   hurry(): void {
-    this.#grantGrace(0)
+    this.#allow('none')
   }
 
   get #stepDownMs(): number {
@@ -191,21 +203,28 @@ export class CommandRun {
     const { graceEnd } = this.#kill
     const isGraceOver = graceEnd !== undefined && remainingUntil(graceEnd) <= 0
     const reason = isGraceOver ? 'grace' : 'deadline'
-    const afterGrace = this.#hasGrace
-      ? 'it did not stop within its grace period'
-      : 'there was no time for a grace period'
-    const why = isGraceOver ? afterGrace : 'no new deadline came in time'
+    const why = isGraceOver ? this.#whyTimeIsUp() : 'no new deadline came in time'
     const { log, leadership } = this.#options
     const msg =
       survivor === undefined
         ? `the guard killed the command: ${why}`
         : `the guard could not kill the command, and waits for its end. ${unkillableWarning(survivor)}`
     log.event({ event: 'guard', level: 'warn', token: leadership.token, reason, msg })
-    if (!isGraceOver) this.giveUp(NOT_RENEWED, undefined, 0)
+    if (!isGraceOver) this.#stopForLoss('none', NOT_RENEWED)
+  }
+
+  #whyTimeIsUp(): string {
+    const { stopTimeout } = this.#options
+    if (this.#allowance === 'none') return 'there was no time for a grace period'
+    const late = 'it did not stop within its grace period'
+    if (this.#allowance !== 'planned') return late
+    return stopTimeout === undefined
+      ? `${late}; to give it longer in a planned stop like this one, add --stop-timeout 30s`
+      : `it did not stop within the --stop-timeout of ${formatDuration(stopTimeout)}`
   }
 
   #exited({ code, signal, leftover }: Extract<FromWarden, { type: 'exited' }>): void {
-    const { log, leadership, killSignal, graceMs } = this.#options
+    const { log, leadership, killSignal } = this.#options
     const value = signal === null ? (code ?? exitCode.internal) : exitCodeOfSignal(signal)
     const why = signal === null ? `the command exited with ${value}` : `the command was ended by ${signal}`
     this.#exit = { is: 'ended', exitCode: value, why, byItself: this.#stopping === undefined }
@@ -213,8 +232,8 @@ export class CommandRun {
     log.event({ event: 'exited', token: leadership.token, reason, exitCode: value, msg: why })
     // Processes that the command has started must not outlive the leadership either.
     if (!leftover) return
-    if (this.#stopping !== undefined) this.#askStraysLate(this.#stopping.signal)
-    this.#askToStop('leftover', killSignal, graceMs)
+    if (this.#stopping === undefined) this.#askToStop('leftover', killSignal, 'grace')
+    else this.#askStraysLate(this.#stopping.signal)
   }
 
   /**
@@ -222,25 +241,40 @@ export class CommandRun {
    * many programs exit immediately on a second signal.
    */
   #askStraysLate(signal: NodeJS.Signals): void {
-    const ask = (): void => this.#options.warden.send({ type: 'signal-strays', signal })
+    const ask = (): void => {
+      this.#strays = undefined
+      this.#options.warden.send({ type: 'signal-strays', signal })
+    }
+    // The end of the lease keeps moving during a planned stop, so it does not count.
+    const plannedEnd = this.#allowance === 'planned' ? this.#kill.graceEnd : undefined
+    const leftMs = remainingUntil(plannedEnd ?? this.#kill.at(readClocks()))
     clearTimeout(this.#strays)
-    this.#strays = setTimeout(ask, Math.max(0, remainingUntil(this.#kill.at(readClocks())) / 2))
+    this.#strays = setTimeout(ask, Math.max(0, leftMs / 2))
   }
 
   #lost(reason: LossReason): void {
     if (this.#state === 'over') return
-    this.giveUp(reason)
+    this.#stopForLoss('grace', reason)
     if (this.#options.exclusivity !== 'time') return
     // This also cuts short a grace period that has already begun.
-    if (alreadyReplaced.includes(reason)) this.#grantGrace(0)
+    if (alreadyReplaced.includes(reason)) this.#allow('none')
     // The warden's clocks stand still while a virtual machine is paused, so only the wall clock shows the lost time.
-    if (reason === 'suspended') this.#grantGrace(Math.max(0, this.#killAtWallMs - Date.now()))
+    if (reason === 'suspended') {
+      const leftMs = Math.max(0, this.#killAtWallMs - Date.now())
+      this.#allow(leftMs === 0 ? 'none' : 'grace', leftMs)
+    }
   }
 
   #loseUnstarted(reason: string): void {
     if (this.#state === 'over') return
     if (this.#lossReason === undefined) this.#logLoss(reason)
     this.#end({ is: 'lost', reason: this.#lossReason ?? reason })
+  }
+
+  #stopForLoss(allowance: Allowance, reason: string, why?: string): void {
+    if (this.#state === 'over') return
+    if (this.#lossReason === undefined) this.#logLoss(reason, why)
+    this.#askToStop('loss', this.#options.killSignal, allowance)
   }
 
   #logLoss(reason: string, why?: string): void {
@@ -250,7 +284,7 @@ export class CommandRun {
   }
 
   /** Only the first call's reason and signal count, but a later call can shorten the grace period. */
-  #askToStop(reason: 'shutdown' | 'loss' | 'leftover', signal: NodeJS.Signals, graceMs: number): void {
+  #askToStop(reason: 'shutdown' | 'loss' | 'leftover', signal: NodeJS.Signals, allowance: Allowance): void {
     if (this.#state === 'over') return
     const isFirst = this.#stopping === undefined
     if (isFirst) {
@@ -261,14 +295,21 @@ export class CommandRun {
       const msg = `stopping the command with ${signal} (${reason})`
       log.event({ event: 'stopping', token: leadership.token, reason, msg })
     }
-    this.#grantGrace(graceMs)
+    this.#allow(allowance)
     if (isFirst && reason !== 'leftover') this.#askStraysLate(signal)
   }
 
-  #grantGrace(graceMs: number): void {
-    if (graceMs === 0) this.#hasGrace = false
-    this.#kill.grant(readClocks(), graceMs)
+  #allow(allowance: Allowance, ms = this.#durationOf(allowance)): void {
+    if (!this.#kill.grant(readClocks(), ms)) return
+    this.#allowance = allowance
     this.#sendDeadline()
+    // Processes that are still waiting for their signal must get it before the new end.
+    if (this.#strays !== undefined && this.#stopping !== undefined) this.#askStraysLate(this.#stopping.signal)
+  }
+
+  #durationOf(allowance: Allowance): number {
+    const { graceMs, stopTimeout = graceMs } = this.#options
+    return { planned: stopTimeout, grace: graceMs, none: 0 }[allowance]
   }
 
   /** Moves the kill deadline and returns the time left on the lease. If none is left, it ends the leadership. */
@@ -295,7 +336,8 @@ export class CommandRun {
     this.#renewal = setTimeout(() => {
       if (this.#state === 'over') return
       // A suspend is left to `#lost`, which reports it with its own reason.
-      if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended') this.giveUp(NOT_RENEWED)
+      if (this.#renew() <= this.#stepDownMs && leadership.reason !== 'suspended')
+        this.#stopForLoss('grace', NOT_RENEWED)
       this.#sendDeadline()
       this.#checkWarden()
       this.#scheduleRenewal()

@@ -25,10 +25,14 @@ export class KillInstant {
     if (remainingMs > 0) this.#leaseEnd = deadlineAfter(clocks, remainingMs - this.#marginMs)
   }
 
-  /** Starts the grace period after the command was asked to stop. A second call can only shorten it. */
-  grant(clocks: Clocks, graceMs: number): void {
+  /**
+   * Starts the grace period after the command was asked to stop. A second call can only shorten it. Returns whether the
+   * period now ends with this call's.
+   */
+  grant(clocks: Clocks, graceMs: number): boolean {
     const end = deadlineAfter(clocks, graceMs)
     this.#graceEnd = this.#graceEnd === undefined ? end : earlier(this.#graceEnd, end)
+    return this.#graceEnd === end
   }
 
   get graceEnd(): Deadline | undefined {

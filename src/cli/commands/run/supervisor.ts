@@ -167,7 +167,7 @@ export class Supervisor {
     this.#leads = true
     const unwatch = health?.onceUnhealthy(() => {
       if (this.#commandRun === undefined) leadership.end?.('unhealthy')
-      else this.#commandRun.giveUp('unhealthy')
+      else this.#commandRun.unhealthy()
     })
     const electedAtMs = performance.now()
     const end = await this.#lead(leadership)
@@ -216,7 +216,7 @@ export class Supervisor {
 
   #requested(request: HandoverRequest): void {
     this.#handover.abort(request)
-    this.#commandRun?.giveUp(lossReasonOf(request), sentenceOf(request))
+    this.#commandRun?.handOver(lossReasonOf(request), sentenceOf(request))
   }
 
   /** Runs the command once, or again according to `--restart`. */

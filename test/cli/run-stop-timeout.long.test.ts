@@ -1,0 +1,131 @@
+/**
+ * A planned stop may outlast the lease, but never the leadership. The stop timeout is an hour unless a test is about its
+ * end, so that it cannot be what has ended the command.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { describe, expect } from 'vitest'
+import { Cluster, leading, peerIds } from './cluster.ts'
+import { isRunning, job, parentOf, until } from './processes.ts'
+import type { Mandate, Stage } from './processes.ts'
+import { test } from './staged.ts'
+
+const node = process.execPath
+// Short enough to wait for, and longer than the usual stalls of a busy machine.
+const LEASE_MS = 5000
+const patient = ['--lease', `${LEASE_MS}ms`, '--grace', '500ms', '--stop-timeout', '1h']
+
+const isAsked = (run: Mandate): Promise<void> =>
+  until(
+    () => run.told('ignored').length > 0,
+    'the signal',
+    () => run.stderr,
+  )
+
+/** Three peers, whose leader has been stopping a stubborn command for longer than its lease. */
+async function longStop(stage: Stage, how: 'SIGTERM' | 'resign' = 'SIGTERM') {
+  const cluster = await Cluster.plan(stage)
+  const runs = peerIds.map((id) => cluster.run(id, ...patient, '--', node, job, 'stubborn'))
+  const first = await leading(runs)
+  const command = stage.track(await first.commandPid())
+  if (how === 'SIGTERM') first.kill('SIGTERM')
+  else stage.start(['resign', 'job', '--backend', cluster.url])
+  await isAsked(first)
+  await sleep(1.5 * LEASE_MS)
+  expect(isRunning(command), first.stderr).toBe(true)
+  expect(runs.flatMap((run) => run.told('start'))).toHaveLength(1)
+  return { runs, first, command }
+}
+
+describe('during a stop that outlasts the lease', { concurrent: true }, () => {
+  test.for(['SIGTERM', 'resign'] as const)(
+    'the successor waits for the command: %s',
+    async (how, { stage }) => {
+      const { runs, first, command } = await longStop(stage, how)
+      process.kill(command, 'SIGINT')
+      await leading(runs, 2)
+      await until(() => first.events('resigned').length === 1, 'the resignation')
+      expect(first.events('guard')).toEqual([])
+    },
+  )
+
+  test.for([
+    ['SIGSTOP', 'supervisor'],
+    ['SIGKILL', 'supervisor'],
+    ['SIGKILL', 'guard'],
+    ['SIGTERM', 'supervisor'],
+  ] as const)(
+    '%s to the %s ends the command before the next one starts',
+    async ([signal, who], { stage }) => {
+      const { runs, first, command } = await longStop(stage)
+      process.kill(who === 'guard' ? parentOf(command) : first.pid, signal)
+      await leading(runs, 2)
+      expect(isRunning(command)).toBe(false)
+    },
+  )
+
+  test('the command is killed if the lease can no longer be renewed', async ({ stage }) => {
+    const { runs, first, command } = await longStop(stage)
+    for (const other of runs) if (other !== first) other.kill('SIGSTOP')
+    await until(() => !isRunning(command), 'the death of the command')
+    for (const other of runs) other.kill('SIGCONT')
+    expect(await first.ended).toBe(137)
+  })
+})
+
+describe('on its own', { concurrent: true }, () => {
+  const start = (stage: Stage, flags: readonly string[], ...habits: string[]): Mandate =>
+    stage.start(['run', 'job', '--log-format', 'json', ...flags, '--', node, job, ...habits], {
+      MANDATE_BACKEND: flags.includes('--config') ? undefined : 'memory://',
+      MANDATE_DRAIN_FOLDER: join(stage.folder, 'drained'),
+    })
+
+  test.for([
+    [['--stop-timeout', '2s'], /within the --stop-timeout of 2s$/],
+    [[], /within its grace period; .* add --stop-timeout 30s$/],
+  ] as const)(
+    'with %j, a command that is too slow is killed and told why',
+    async ([flags, msg], { stage }) => {
+      const run = start(stage, ['--lease', '10m', ...flags], 'stubborn')
+      await run.commandPid()
+      run.kill('SIGTERM')
+      expect(await run.ended).toBe(137)
+      expect(run.events('guard')).toMatchObject([{ reason: 'grace', msg: expect.stringMatching(msg) }])
+    },
+  )
+
+  test.for(['SIGTERM', 'drain'])(
+    '%s gives the time to a child that outlives the command',
+    async (how, { stage }) => {
+      const run = start(stage, patient, 'parent', 'orderly')
+      await run.commandPid(2)
+      if (how === 'drain') mkdirSync(join(stage.folder, 'drained'))
+      else run.kill('SIGTERM')
+      await isAsked(run)
+      await sleep(1.5 * LEASE_MS)
+      expect(run.events('exited')).toMatchObject([{ exitCode: 7 }])
+      expect(run.events('resigned')).toEqual([])
+      process.kill(Number(run.told('ignored')[0]?.['pid']), 'SIGINT')
+      await until(() => run.events('resigned').length === 1, 'the resignation')
+      expect(run.events('guard')).toEqual([])
+    },
+  )
+
+  test('the children of a command that ends by itself get only the grace period', async ({ stage }) => {
+    expect(await start(stage, patient, 'parent', 'leaves').ended).toBe(5)
+  })
+
+  test.for(['time', 'token'])('a loss cuts a drain short in %s mode', async (mode, { stage }) => {
+    const loseOnFile = join(stage.folder, 'lose')
+    const config = stage.scripted({ loseOnFile, reason: 'session-lost' })
+    const times = ['--lease', '1h', '--stop-timeout', '1h', '--on-loss', 'exit']
+    const run = start(stage, ['--config', config, '--exclusivity', mode, ...times], 'stubborn')
+    await run.commandPid()
+    mkdirSync(join(stage.folder, 'drained'))
+    await isAsked(run)
+    writeFileSync(loseOnFile, '')
+    expect(await run.ended).toBe(79)
+    expect(run.events('guard')).toMatchObject([{ msg: expect.stringMatching(/within its grace period$/) }])
+  })
+})
