@@ -39,6 +39,14 @@ export default defineConfig({
     expect: { poll: { timeout: 30_000 } },
     teardownTimeout: 10_000,
     reporters: ['default', ['./scripts/summary-reporter.mjs', { absent }]],
+    // Code that runs in a child process or a worker thread is not counted.
+    coverage: {
+      include: ['src/**/*.ts'],
+      exclude: ['**/*.generated.ts'],
+      reporter: ['text-summary', 'html', 'json-summary'],
+      reportsDirectory: '.cache/coverage',
+      reportOnFailure: true,
+    },
     projects: [
       {
         extends: true,
