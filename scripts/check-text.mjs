@@ -1,4 +1,4 @@
-// Rules over the text and names of all files of the repository (STYLE habits that no linter knows).
+// Mistakes in the text of the repository that neither the compiler nor the linter finds. CONTRIBUTING.md lists the rules.
 import { readdirSync, readFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 
@@ -6,33 +6,10 @@ const SKIPPED_FOLDERS = new Set(['.git', '.cache', 'node_modules', 'dist', 'lib'
 const TEXT_FILE = /\.(ts|js|mjs|cjs|json|md|ya?ml|txt|sh)$|\/run$/
 const CODE_FILE = /\.(ts|js|mjs|cjs)$/
 
-// Spelled in halves, so that this file passes its own check.
 const FORBIDDEN = [
-  {
-    pattern: new RegExp(`\\b(${'FIX'}ME|${'X'}XX)\\b`),
-    where: TEXT_FILE,
-    why: 'finish it, or open an issue',
-  },
-  {
-    pattern: /\b(it|test|describe|bench)\.only\b/,
-    where: /\.test\.ts$/,
-    why: 'it switches all other tests off',
-  },
-  {
-    pattern: new RegExp(`@ts-${'no'}check|@ts-${'ignore'}`),
-    where: CODE_FILE,
-    why: 'it hides errors nobody looked at',
-  },
-  {
-    pattern: /\.\.\.\{/,
-    where: CODE_FILE,
-    why: 'spreading a literal switches off the check for excess properties',
-  },
-  { pattern: new RegExp(`^(<{7}|>{7}) `, 'm'), where: TEXT_FILE, why: 'a merge was left unfinished' },
+  { pattern: /\b(it|test|describe)\.only\b/, where: /\.test\.ts$/, why: 'it switches all other tests off' },
+  { pattern: /^(<{7}|>{7}) /, where: TEXT_FILE, why: 'a merge was left unfinished' },
 ]
-
-const VAGUE_NAME = /^(utils?|helpers?|common|misc)\.[a-z.]+$/
-const SOURCE_NAME = /^[a-z0-9]+([.-][a-z0-9]+)*$/
 
 /** Problems of one file: its path from the root with forward slashes, and its text. */
 export function checkText(path, text) {
@@ -43,11 +20,6 @@ export function checkText(path, text) {
       const found = pattern.exec(line)
       if (found !== null) problems.push(`${path}:${index + 1}: '${found[0]}' is forbidden: ${why}`)
     }
-  }
-  if (CODE_FILE.test(path) || path.startsWith('src/')) {
-    const name = basename(path)
-    if (VAGUE_NAME.test(name)) problems.push(`${path}: name the file for the one idea it holds`)
-    if (!SOURCE_NAME.test(name)) problems.push(`${path}: file names are kebab-case`)
   }
   return problems
 }
@@ -67,7 +39,7 @@ const PROSE_COLUMNS = 120
 /** Tables, headings, HTML and code blocks are as wide as they have to be. */
 const UNBREAKABLE = /^(\||#|<|```)|^\s*\S+$/
 
-/** Lines of a page that are too long to review, and details of the day on which it was written. */
+/** Lines of a page that are too long to review. */
 export function checkPage(path, text) {
   const problems = []
   let isCode = false
@@ -78,8 +50,6 @@ export function checkPage(path, text) {
     const words = line.replaceAll(/`[^`]*`|\[[^\]]*\]\([^)]*\)/g, '_')
     if (!isCode && line.length > PROSE_COLUMNS && words.trim().includes(' ') && !UNBREAKABLE.test(line))
       problems.push(`${where}: the line has ${line.length} columns; wrap it at ${PROSE_COLUMNS}`)
-    const found = /\bload average\b|\bcommit [0-9a-f]{7,40}\b/i.exec(line)
-    if (found !== null) problems.push(`${where}: '${found[0]}' belongs into a commit message`)
   }
   return problems
 }

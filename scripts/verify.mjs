@@ -56,7 +56,7 @@ const sourceSteps = [
   { name: 'format', check: () => tool(binary('oxfmt'), '--check', '.') },
   { name: 'import direction and cycles', check: () => checkRepositoryImports(root) },
   { name: 'only translators match messages', check: () => checkRepositoryMessages(root) },
-  { name: 'text and names', check: () => checkRepositoryText(root) },
+  { name: 'text', check: () => checkRepositoryText(root) },
   { name: 'dead code (knip)', check: () => tool(binary('knip'), '--no-progress', '--no-config-hints') },
   { name: 'lock file', check: () => checkLockFile(root) },
   { name: 'snippets compile', check: compileSnippets },
