@@ -90,7 +90,7 @@ describe('a backend module', { concurrent: true }, () => {
       `${report}; return (await import('${memory}')).memory({ timing: { leaseMs: 15000 } })`,
     )
     const { code, stderr } = await stage.finish(['run', 'job', ...config, '--grace', '2s', '--', 'true'])
-    for (const text of ['testing: told', "not the module's 15s"]) expect(stderr).toContain(text)
+    for (const text of ['testing: told', 'the backend module asks for 15s']) expect(stderr).toContain(text)
     const chosen = await stage.finish([
       'run',
       'job',

@@ -57,7 +57,7 @@ export class LeftServerWait {
    * campaigns that are shorter than the wait would never win.
    */
   #startTimer(ttlMs: number, call: Call): Promise<string | undefined> {
-    const Name = 'timer of mandate for a server that left'
+    const Name = 'mandate: waiting out the lease of a leader whose Consul server has left'
     return this.#api.createSession(
       { Name, TTL: durationText(ttlMs), LockDelay: '0s', Behavior: 'release', NodeChecks: [] },
       call,

@@ -30,7 +30,7 @@ export function schemaFor(prefix: string) {
   const fill = (scope: string, timeline: string): string =>
     `INSERT INTO ${store} (one, scope, timeline, quiet_until) VALUES (true, ${scope}, '${timeline}', 'epoch') ON CONFLICT (one) DO NOTHING`
   return {
-    /** One request is one transaction. Without the lock, two processes could not create the tables at the same time. */
+    /** Makes processes take turns, because concurrent CREATEs can fail. It is held until the end of the request. */
     lock: 'SELECT pg_advisory_xact_lock(7218)',
     namespace: `CREATE SCHEMA IF NOT EXISTS ${store.split('.')[0]}`,
     tables: `CREATE TABLE IF NOT EXISTS ${store} (

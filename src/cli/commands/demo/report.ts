@@ -79,12 +79,14 @@ export function nextCommands(script: string, cwd: string): string {
   const mandate = basename(script).endsWith('.js') ? `node ${relative(cwd, script)}` : 'mandate'
   const backend = 'raft://a@127.0.0.1:7401'
   return [
-    'Next: run a command under an election, and ask in a second terminal who leads.',
-    'Or try the other mode, which takes over faster:',
+    'Next: run a command under an election, and ask in a second terminal who leads:',
     '',
     `  ${mandate} run billing --backend ${backend} \\`,
     `    --self a --data ./data/demo-a -- sh -c 'echo token $MANDATE_TOKEN; sleep 60'`,
     `  ${mandate} status --backend ${backend}`,
+    '',
+    'Or run the demo in token mode, which takes over faster:',
+    '',
     `  ${mandate} demo --exclusivity token`,
   ].join('\n')
 }

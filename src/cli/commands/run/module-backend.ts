@@ -43,7 +43,9 @@ export function moduleWarnings(
   const warnings: string[] = []
   const lease = formatDuration(leaseMs)
   if (!isLeaseChosen && timing.leaseMs > leaseMs)
-    warnings.push(`the lease is ${lease}, not the module's ${formatDuration(timing.leaseMs)}: set --lease`)
+    warnings.push(
+      `run uses a lease of ${lease}, although the backend module asks for ${formatDuration(timing.leaseMs)}; set --lease to change it`,
+    )
   const graceMaxMs = Math.floor(LEFT_IN_A_STORE * leaseMs - marginMs)
   if (graceMs > graceMaxMs && graceMaxMs > 0)
     warnings.push(
