@@ -5,7 +5,7 @@
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 import { MandateError } from '../errors.ts'
 import { MEMO_BYTES } from './memos.ts'
-import { isTime, type Lane } from './stored-job.ts'
+import { isTime, type RunKind } from './stored-job.ts'
 
 /** A request for one run. It stays until that run has had its last attempt, so that other replicas stand by for it. */
 export interface Trigger {
@@ -94,9 +94,9 @@ export function wasPaused(controls: JobControls, fromMs: number, untilMs: number
   )
 }
 
-export function isCancelled(controls: JobControls, lane: Lane, tick: number): boolean {
+export function isCancelled(controls: JobControls, kind: RunKind, tick: number): boolean {
   const cancellation = controls.find((entry) => entry.type === 'cancel')
-  return tick <= ((lane === 'tick' ? cancellation?.tick : cancellation?.id) ?? -Infinity)
+  return tick <= ((kind === 'tick' ? cancellation?.tick : cancellation?.id) ?? -Infinity)
 }
 
 /** The id of the new request is the result's `lastId`, which is at least `minId`. */

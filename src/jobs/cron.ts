@@ -5,7 +5,7 @@ import type { Job } from './job.ts'
 import { RETRY_MS } from './memos.ts'
 import type { JobWork } from './run-request.ts'
 import { hasBegun, mayBegin } from './run-rules.ts'
-import { openLane, type StoredJob } from './stored-job.ts'
+import { openKind, type StoredJob } from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
@@ -79,7 +79,7 @@ export class CronTicks {
   }
 
   async #standBySoon(record: StoredJob): Promise<void> {
-    if (openLane(record) === undefined) return this.#standBy(record)
+    if (openKind(record) === undefined) return this.#standBy(record)
     await pauseAtMost(this.#job.parts.backend.env.clock, STAND_BY_AFTER_MS, this.#job.closing)
     this.#standBy((await this.#peek()) ?? record)
   }
@@ -90,7 +90,7 @@ export class CronTicks {
     const { repeats } = this.#job.parts.settings
     if (tick !== null && hasBegun(tick, record) && (outcome === 'running' || mayBegin(tick, record, repeats)))
       this.#ask(tick)
-    if (openLane(record) !== undefined) this.#job.wantTurn()
+    if (openKind(record) !== undefined) this.#job.wantTurn()
   }
 
   #ask(tick: number): void {

@@ -16,7 +16,14 @@ import { RunRequest, type JobWork, type RunPlan } from './run-request.ts'
 import { mayBegin } from './run-rules.ts'
 import { Runner } from './runner.ts'
 import { SkippedTicks } from './skipped-ticks.ts'
-import { LANES, runIn, withEnd, withoutFurtherAttempts, type Lane, type StoredJob } from './stored-job.ts'
+import {
+  RUN_KINDS,
+  runIn,
+  withEnd,
+  withoutFurtherAttempts,
+  type RunKind,
+  type StoredJob,
+} from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 import { WaitingTick } from './waiting-tick.ts'
 import { WaitingTrigger } from './waiting-trigger.ts'
@@ -87,7 +94,7 @@ export class Job {
   /** Settles like the work if the tick runs here, and resolves with undefined otherwise. */
   ask(plan: RunPlan): Promise<unknown> {
     const asked = [this.#current, this.#tick.request]
-    const isAsked = asked.some((request) => request?.lane === 'tick' && request.tick === plan.tick)
+    const isAsked = asked.some((request) => request?.kind === 'tick' && request.tick === plan.tick)
     if (isAsked || this.closing.aborted) return Promise.resolve(undefined)
     const request = new RunRequest(plan, this.parts.settings)
     this.#tick.add(request)
@@ -170,7 +177,7 @@ export class Job {
     const found = this.#settleRuns()
     this.#wantsTurn = false
     const request = this.#dueRequest()
-    if (request?.lane === 'tick' && !(await this.#claim(request, found, leadership))) return this.wantTurn()
+    if (request?.kind === 'tick' && !(await this.#claim(request, found, leadership))) return this.wantTurn()
     const record = this.#skipped.enterIn(found, this.#tick.request?.tick)
     if (request === undefined) await this.runner.write(record, leadership)
     else await this.#attempt(request, record, leadership)
@@ -181,24 +188,24 @@ export class Job {
   #settleRuns(): StoredJob {
     const { record: stored, reports, settings } = this.parts
     let record = stored.newest
-    for (const lane of LANES) {
-      const isOwn = this.#requests().some((request) => request.lane === lane && request.isFalseStart(record))
-      const isInterrupted = runIn(record, lane).outcome === 'running' && !isOwn
-      if (isInterrupted) record = withEnd(record, { outcome: 'interrupted', endedAt: null }, lane)
-      if (this.#isStopped(record, lane, isOwn)) record = withoutFurtherAttempts(record, lane)
-      const isSuperseded = lane === 'tick' && (this.#tick.request?.tick ?? record.tick) !== record.tick
+    for (const kind of RUN_KINDS) {
+      const isOwn = this.#requests().some((request) => request.kind === kind && request.isFalseStart(record))
+      const isInterrupted = runIn(record, kind).outcome === 'running' && !isOwn
+      if (isInterrupted) record = withEnd(record, { outcome: 'interrupted', endedAt: null }, kind)
+      if (this.#isStopped(record, kind, isOwn)) record = withoutFurtherAttempts(record, kind)
+      const isSuperseded = kind === 'tick' && (this.#tick.request?.tick ?? record.tick) !== record.tick
       // The report comes before the write, so that a crash in between cannot hide the interruption.
-      if (isInterrupted) reports.ended(runIn(record, lane), lane, settings.repeats && !isSuperseded)
+      if (isInterrupted) reports.ended(runIn(record, kind), kind, settings.repeats && !isSuperseded)
     }
     return stored.remember(record)
   }
 
-  #isStopped(record: StoredJob, lane: Lane, isFalseStart: boolean): boolean {
-    const run = runIn(record, lane)
+  #isStopped(record: StoredJob, kind: RunKind, isFalseStart: boolean): boolean {
+    const run = runIn(record, kind)
     if (run.tick === null || run.attempt === 0 || !(isFalseStart || mayBegin(run.tick, run, true)))
       return false
     const controls = this.parts.controls.of(this.parts.job)
-    return isCancelled(controls, lane, run.tick) || (lane === 'tick' && activePause(controls) !== undefined)
+    return isCancelled(controls, kind, run.tick) || (kind === 'tick' && activePause(controls) !== undefined)
   }
 
   #requests(): RunRequest[] {
@@ -239,7 +246,7 @@ export class Job {
 
   async #attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
     if (!request.mayBegin(record) || !this.#requests().includes(request)) return this.wantTurn()
-    if (request.lane === 'tick') this.#tick.take()
+    if (request.kind === 'tick') this.#tick.take()
     this.#current = request
     try {
       await this.runner.attempt(request, record, leadership)
@@ -247,7 +254,7 @@ export class Job {
       this.#current = undefined
       // node-cron runs its task at most once for each call of its coordinator.
       if (request.plan.source === 'node-cron' && request.attempt !== undefined) request.settle()
-      else if (request.lane === 'tick') this.#tick.putBack(request)
+      else if (request.kind === 'tick') this.#tick.putBack(request)
     }
   }
 

@@ -7,7 +7,7 @@ import type { MemoBackend } from './memos.ts'
 import { controlsElection, jobElection, listElection } from './names.ts'
 import { recordOf, type JobRecord } from './record.ts'
 import { isRefusal } from './stored-controls.ts'
-import { openLane, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
+import { openKind, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
 
 const READS_AT_ONCE = 50
 
@@ -75,8 +75,8 @@ async function readNoticingCrashes(
   signal: AbortSignal,
 ): Promise<StoredJob | undefined> {
   const record = await readStoredJob(backend, name, signal)
-  const lane = record && openLane(record)
-  if (record === undefined || lane === undefined) return record
+  const kind = record && openKind(record)
+  if (record === undefined || kind === undefined) return record
   const election = createElection({ name, backend, logger: false })
   try {
     if ((await election.current({ signal })).type !== 'vacant') return record
@@ -85,8 +85,8 @@ async function readNoticingCrashes(
   }
   // The run may have ended normally between the two requests.
   const latest = await readStoredJob(backend, name, signal)
-  if (latest === undefined || openLane(latest) !== lane) return latest
-  if (runIn(latest, lane).token !== runIn(record, lane).token) return latest
+  if (latest === undefined || openKind(latest) !== kind) return latest
+  if (runIn(latest, kind).token !== runIn(record, kind).token) return latest
   // The counts feed a counter, which must not fall if the run's replica records another outcome after all.
-  return { ...withEnd(latest, { outcome: 'interrupted', endedAt: null }, lane), counts: latest.counts }
+  return { ...withEnd(latest, { outcome: 'interrupted', endedAt: null }, kind), counts: latest.counts }
 }

@@ -1,7 +1,7 @@
 /** The record of a job as users see it. */
 import { hideStoredSecrets } from '../input/secrets.ts'
 import { activePause, type JobControls } from './controls.ts'
-import { LANES, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
+import { RUN_KINDS, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
 
 /** A run that has ended, or a tick that was missed. */
 export interface JobHistoryEntry {
@@ -60,7 +60,7 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
   const triggered = stored.latest === 'trigger'
   const run = runIn(stored, triggered ? 'trigger' : 'tick')
   const { tick, outcome, replica, token, attempt, startedAt, endedAt, error, timeoutAt = null } = run
-  const retries = LANES.flatMap((lane) => runIn(stored, lane).retryAt ?? [])
+  const retries = RUN_KINDS.flatMap((kind) => runIn(stored, kind).retryAt ?? [])
   return {
     job,
     tick,
@@ -84,7 +84,7 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
 }
 
 function entryOf(row: HistoryRow): JobHistoryEntry {
-  const [tick, outcome, replica, attempt, startedAt, durationMs, error, lane] = row
+  const [tick, outcome, replica, attempt, startedAt, durationMs, error, kind] = row
   return {
     tick,
     outcome,
@@ -93,6 +93,6 @@ function entryOf(row: HistoryRow): JobHistoryEntry {
     startedAt,
     durationMs,
     error: error && hideStoredSecrets(error),
-    triggered: lane === 'trigger',
+    triggered: kind === 'trigger',
   }
 }

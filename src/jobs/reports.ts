@@ -8,8 +8,8 @@ import type { WorkFailure } from './attempt.ts'
 import { jobCommand } from './names.ts'
 import type { JobRun } from './run-request.ts'
 import { mayBegin } from './run-rules.ts'
-import { durationOf, openLane, runIn } from './stored-job.ts'
-import type { JobOutcome, Lane, StoredJob, StoredRun } from './stored-job.ts'
+import { durationOf, openKind, runIn } from './stored-job.ts'
+import type { JobOutcome, RunKind, StoredJob, StoredRun } from './stored-job.ts'
 
 const MISS_REASONS = {
   absent: 'no replica was able to begin it in time',
@@ -54,12 +54,12 @@ export class JobReports {
   }
 
   /** Reports how `run` ended. */
-  ended(run: StoredRun, lane: Lane, repeats: boolean): void {
+  ended(run: StoredRun, kind: RunKind, repeats: boolean): void {
     const { job } = this.#about
     const { replica, attempt, retryAt, endedAt, error } = run
     const outcome = run.outcome as JobOutcome
     const tick = run.tick ?? 0
-    const during = `${lane} ${timeOf(tick)}`
+    const during = `${kind} ${timeOf(tick)}`
     const durationMs = durationOf(run)
     this.counted(outcome, 1, durationMs)
     if (outcome !== 'interrupted') {
@@ -69,7 +69,7 @@ export class JobReports {
     }
     const why = error === null ? '' : ` (${error})`
     const sequel = mayBegin(tick, run, repeats) ? 'can be repeated' : 'will not run again'
-    const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt}${why} and may be half done. This ${lane} ${sequel}`
+    const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt}${why} and may be half done. This ${kind} ${sequel}`
     this.#env.report({
       during,
       error: new MandateError('JOB_INTERRUPTED', message, { job, tick, replica, attempt }),
@@ -107,9 +107,9 @@ export class JobReports {
   }
 
   #obstacleIn(record: StoredJob | undefined): string {
-    const lane = record && openLane(record)
-    if (record === undefined || lane === undefined) return ''
-    const { tick, replica } = runIn(record, lane)
+    const kind = record && openKind(record)
+    if (record === undefined || kind === undefined) return ''
+    const { tick, replica } = runIn(record, kind)
     return `, because the run of ${timeOf(tick ?? 0)} is still going on '${replica}'. ${this.#cancelAdvice}`
   }
 

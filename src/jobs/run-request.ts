@@ -4,7 +4,7 @@ import { LateSignal } from '../seams/late-signal.ts'
 import { deferred } from '../waiting/deferred.ts'
 import type { JobSettings } from './options.ts'
 import { hasBegun, mayBegin } from './run-rules.ts'
-import { runIn, type Lane, type StoredJob } from './stored-job.ts'
+import { runIn, type RunKind, type StoredJob } from './stored-job.ts'
 
 /** The leadership under which a job runs, with the tick that it runs for. */
 export interface JobRun extends Leadership {
@@ -33,7 +33,7 @@ const TRIGGER_FALSE_STARTS_MAX = 5
 export class RunRequest {
   readonly plan: RunPlan
   readonly tick: number
-  readonly lane: Lane
+  readonly kind: RunKind
   /** The tokens with which this replica may have recorded a start, although it never called the work. */
   readonly falseStarts = new Set<string | null>()
   /** The latest attempt on this replica. */
@@ -48,7 +48,7 @@ export class RunRequest {
   constructor(plan: RunPlan, settings: JobSettings) {
     this.plan = plan
     this.tick = plan.tick
-    this.lane = plan.source === 'trigger' ? 'trigger' : 'tick'
+    this.kind = plan.source === 'trigger' ? 'trigger' : 'tick'
     this.#settings = settings
     // Only `run()` has a caller to hand the error to. For the others, each failed attempt is reported.
     this.result.catch(() => undefined)
@@ -69,31 +69,31 @@ export class RunRequest {
   }
 
   hasBegun(record: StoredJob): boolean {
-    return hasBegun(this.tick, runIn(record, this.lane))
+    return hasBegun(this.tick, runIn(record, this.kind))
   }
 
   isFalseStart(record: StoredJob): boolean {
-    const run = runIn(record, this.lane)
-    const hasGivenUp = this.lane === 'trigger' && this.falseStarts.size > TRIGGER_FALSE_STARTS_MAX
+    const run = runIn(record, this.kind)
+    const hasGivenUp = this.kind === 'trigger' && this.falseStarts.size > TRIGGER_FALSE_STARTS_MAX
     return !hasGivenUp && this.falseStarts.has(run.token) && run.isFinal !== true
   }
 
   mayBegin(record: StoredJob): boolean {
-    const wasPaused = this.lane === 'tick' && this.tick <= (record.pausedTick ?? -Infinity)
+    const wasPaused = this.kind === 'tick' && this.tick <= (record.pausedTick ?? -Infinity)
     if (wasPaused) return false
-    return this.isFalseStart(record) || mayBegin(this.tick, runIn(record, this.lane), this.#settings.repeats)
+    return this.isFalseStart(record) || mayBegin(this.tick, runIn(record, this.kind), this.#settings.repeats)
   }
 
   /** Whether an attempt may begin here, now or after the one that is under way elsewhere. */
   isOpen(record: StoredJob): boolean {
     const { repeats, retries } = this.#settings
-    const isUnderWay = this.hasBegun(record) && runIn(record, this.lane).outcome === 'running'
+    const isUnderWay = this.hasBegun(record) && runIn(record, this.kind).outcome === 'running'
     return this.mayBegin(record) || (isUnderWay && (repeats || retries > 0))
   }
 
   /** The time before which the next attempt may not begin, in ms since 1970. */
   notBefore(record: StoredJob): number {
-    return (this.hasBegun(record) ? runIn(record, this.lane).retryAt : undefined) ?? -Infinity
+    return (this.hasBegun(record) ? runIn(record, this.kind).retryAt : undefined) ?? -Infinity
   }
 
   /** The deadline applies only to the first attempt, because a run may fail or be interrupted long after it. */

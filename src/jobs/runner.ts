@@ -37,7 +37,7 @@ export class Runner {
     const started = await this.#recordStart(request, record, leadership)
     if (!leadership.isValid()) return
     request.falseStarts.clear()
-    const { attempt: number } = runIn(started, request.lane)
+    const { attempt: number } = runIn(started, request.kind)
     const attempt = new Attempt(request, number, leadership, settings, backend.env.clock)
     this.#attempt = attempt
     this.#unfinished.add(attempt)
@@ -64,7 +64,7 @@ export class Runner {
   stopCancelled(): void {
     const controls = this.#parts.controls.of(this.#parts.job)
     for (const attempt of this.#unfinished)
-      if (isCancelled(controls, attempt.request.lane, attempt.request.tick)) attempt.stop('cancelled')
+      if (isCancelled(controls, attempt.request.kind, attempt.request.tick)) attempt.stop('cancelled')
   }
 
   /** Answers `mandate resign`, `mandate transfer` and `mandate drain`. */
@@ -94,18 +94,18 @@ export class Runner {
 
   async #recordStart(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<StoredJob> {
     const { backend, controls, settings } = this.#parts
-    const { tick, lane } = request
+    const { tick, kind } = request
     const token = leadership.token.toString()
     const startedAt = backend.env.clock.wallMs()
     const timeoutAt = [startedAt + settings.timeoutMs].find(isTime)
     const started = withStart(
       record,
       { tick, replica: leadership.candidateId, token, startedAt, timeoutAt },
-      lane,
+      kind,
     )
     request.falseStarts.add(token)
     await this.write(started, leadership)
-    if (lane === 'trigger') await controls.update((all) => withTriggerTaken(all, tick), leadership.signal)
+    if (kind === 'trigger') await controls.update((all) => withTriggerTaken(all, tick), leadership.signal)
     return started
   }
 
@@ -113,20 +113,20 @@ export class Runner {
   #end(request: RunRequest, started: StoredJob, end: AttemptEnd): StoredJob {
     const { reports, settings } = this.#parts
     const retryAt = end.mayRetry ? this.#retryAt(request, started) : undefined
-    const ended = withEnd(started, { ...end, retryAt }, request.lane)
-    reports.ended(runIn(ended, request.lane), request.lane, settings.repeats)
+    const ended = withEnd(started, { ...end, retryAt }, request.kind)
+    reports.ended(runIn(ended, request.kind), request.kind, settings.repeats)
     // The caller of `run()` gets the error of the last attempt.
     const isThrown = request.plan.source === 'run' && retryAt === undefined
     if (end.failure !== undefined && !isThrown) reports.workFailed(end.failure)
     return ended
   }
 
-  #retryAt({ lane, tick, plan }: RunRequest, started: StoredJob): number | undefined {
+  #retryAt({ kind, tick, plan }: RunRequest, started: StoredJob): number | undefined {
     const { backend, controls, job, settings } = this.#parts
-    const delayMs = retryDelayMs(runIn(started, lane), settings.retries)
+    const delayMs = retryDelayMs(runIn(started, kind), settings.retries)
     if (delayMs === undefined || plan.source === 'node-cron') return undefined
     const retryAt = backend.env.clock.wallMs() + delayMs
-    if (lane === 'trigger') return retryAt
+    if (kind === 'trigger') return retryAt
     const isPaused = activePause(controls.of(job)) !== undefined
     return isPaused || retryAt >= (this.timetable?.next(tick) ?? Infinity) ? undefined : retryAt
   }

@@ -1,7 +1,7 @@
 /**
  * The stored format of a job's record, and the pure functions that advance it.
  *
- * Ticks and triggered runs form two lanes, each with its latest run. The latest tick lies at the top level, where 0.3.0
+ * The record holds the latest run of each kind: ticks and triggered runs. The latest tick lies at the top level, where 0.3.0
  * reads it. The optional fields are unknown to that release, which erases them whenever it records a tick.
  */
 import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
@@ -20,9 +20,9 @@ export const OUTCOMES = ['succeeded', 'failed', 'ended', 'interrupted', 'missed'
  */
 export type JobOutcome = 'succeeded' | 'failed' | 'ended' | 'interrupted' | 'missed'
 
-export type Lane = 'tick' | 'trigger'
+export type RunKind = 'tick' | 'trigger'
 
-/** The latest run of a lane. The `tick` of a triggered run is the id of its request. */
+/** The latest run of a kind. The `tick` of a triggered run is the id of its request. */
 export interface StoredRun {
   readonly tick: number | null
   readonly outcome: JobOutcome | 'running' | null
@@ -51,7 +51,7 @@ export type HistoryRow = readonly [
   startedAt: number | null,
   durationMs: number | null,
   error: string | null,
-  lane: Lane,
+  kind: RunKind,
 ]
 
 export interface StoredJob extends StoredRun {
@@ -63,8 +63,8 @@ export interface StoredJob extends StoredRun {
   /** The latest tick that was skipped because of a pause. */
   readonly pausedTick?: number | undefined
   readonly trigger?: StoredRun | undefined
-  /** The lane that changed last. @default 'tick' */
-  readonly latest?: Lane | undefined
+  /** The kind of run that changed last. @default 'tick' */
+  readonly latest?: RunKind | undefined
   /** Newest first. */
   readonly history?: readonly HistoryRow[] | undefined
 }
@@ -86,7 +86,7 @@ export interface RunEnd {
   readonly isHandover?: boolean
 }
 
-export const LANES: readonly Lane[] = ['tick', 'trigger']
+export const RUN_KINDS: readonly RunKind[] = ['tick', 'trigger']
 const HISTORY_LENGTH = 10
 const HISTORY_ERROR_LENGTH = 120
 
@@ -125,17 +125,17 @@ export function isTime(value: unknown): value is number {
   return typeof value === 'number' && !Number.isNaN(new Date(value).getTime())
 }
 
-export function runIn(record: StoredJob, lane: Lane): StoredRun {
-  return lane === 'tick' ? record : (record.trigger ?? NO_RUN)
+export function runIn(record: StoredJob, kind: RunKind): StoredRun {
+  return kind === 'tick' ? record : (record.trigger ?? NO_RUN)
 }
 
-/** The lane whose run has no recorded end. */
-export function openLane(record: StoredJob): Lane | undefined {
-  return LANES.find((lane) => runIn(record, lane).outcome === 'running')
+/** The kind of the run that has no recorded end. */
+export function openKind(record: StoredJob): RunKind | undefined {
+  return RUN_KINDS.find((kind) => runIn(record, kind).outcome === 'running')
 }
 
-export function withStart(record: StoredJob, start: RunStart, lane: Lane = 'tick'): StoredJob {
-  const before = runIn(record, lane)
+export function withStart(record: StoredJob, start: RunStart, kind: RunKind = 'tick'): StoredJob {
+  const before = runIn(record, kind)
   const { attempt, failures, handovers } = start.tick === before.tick ? before : NO_RUN
   const run: StoredRun = {
     ...NO_RUN,
@@ -145,14 +145,14 @@ export function withStart(record: StoredJob, start: RunStart, lane: Lane = 'tick
     failures,
     handovers,
   }
-  if (lane === 'trigger') return { ...record, trigger: run, latest: lane }
+  if (kind === 'trigger') return { ...record, trigger: run, latest: kind }
   return { ...atTick(record, start.tick), ...run }
 }
 
-export function withEnd(record: StoredJob, end: RunEnd, lane: Lane = 'tick'): StoredJob {
+export function withEnd(record: StoredJob, end: RunEnd, kind: RunKind = 'tick'): StoredJob {
   const { outcome, endedAt, error, retryAt, isHandover = false } = end
-  const { failures, handovers } = runIn(record, lane)
-  const ended = withChange(record, lane, {
+  const { failures, handovers } = runIn(record, kind)
+  const ended = withChange(record, kind, {
     outcome,
     endedAt,
     error: error === undefined ? null : storedError(error),
@@ -161,16 +161,16 @@ export function withEnd(record: StoredJob, end: RunEnd, lane: Lane = 'tick'): St
     timeoutAt: undefined,
     retryAt,
   })
-  const counted = withOutcome(ended, lane, outcome, 1)
+  const counted = withOutcome(ended, kind, outcome, 1)
   if (outcome !== 'succeeded') return counted
-  // The work is done, so a retry in the other lane would only do it a second time.
-  const other = lane === 'tick' ? 'trigger' : 'tick'
+  // The work is done, so a retry of the other kind would only do it a second time.
+  const other = kind === 'tick' ? 'trigger' : 'tick'
   const awaitsRetry = runIn(record, other).retryAt !== undefined
   return { ...(awaitsRetry ? withoutFurtherAttempts(counted, other) : counted), lastSuccessAt: endedAt }
 }
 
-export function withoutFurtherAttempts(record: StoredJob, lane: Lane): StoredJob {
-  return withChange(record, lane, { retryAt: undefined, isFinal: true })
+export function withoutFurtherAttempts(record: StoredJob, kind: RunKind): StoredJob {
+  return withChange(record, kind, { retryAt: undefined, isFinal: true })
 }
 
 /** `ticks` is sorted and not empty. They get one row in the history, so that an outage does not push out the runs. */
@@ -190,14 +190,14 @@ export function durationOf({ startedAt, endedAt }: Pick<StoredRun, 'startedAt' |
   return startedAt === null || endedAt === null ? null : Math.max(0, endedAt - startedAt)
 }
 
-function withChange(record: StoredJob, lane: Lane, change: Partial<StoredRun>): StoredJob {
-  return lane === 'tick'
+function withChange(record: StoredJob, kind: RunKind, change: Partial<StoredRun>): StoredJob {
+  return kind === 'tick'
     ? { ...record, ...change }
-    : { ...record, trigger: { ...runIn(record, lane), ...change } }
+    : { ...record, trigger: { ...runIn(record, kind), ...change } }
 }
 
-function withOutcome(record: StoredJob, lane: Lane, outcome: JobOutcome, count: number): StoredJob {
-  const run = runIn(record, lane)
+function withOutcome(record: StoredJob, kind: RunKind, outcome: JobOutcome, count: number): StoredJob {
+  const run = runIn(record, kind)
   const error = run.error && storedError(run.error, HISTORY_ERROR_LENGTH)
   const row: HistoryRow = [
     run.tick ?? 0,
@@ -207,7 +207,7 @@ function withOutcome(record: StoredJob, lane: Lane, outcome: JobOutcome, count: 
     run.startedAt,
     durationOf(run),
     error,
-    lane,
+    kind,
   ]
   return {
     ...record,
