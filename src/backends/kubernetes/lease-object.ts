@@ -129,13 +129,16 @@ export interface KubernetesLease {
   /** The time that the leader wrote, by its own clock. */
   readonly acquireTime: string | null
   readonly renewTime: string | null
+  /** How long the leader may be silent before it is replaced, in ms. Null if the object does not say. */
+  readonly durationMs: number | null
 }
 
 export function leaseReport(
   { metadata }: KubernetesObject,
-  { holderIdentity, transitions, acquireTime, renewTime }: ReturnType<LockFormat['fieldsOf']>,
+  fields: ReturnType<LockFormat['fieldsOf']>,
   names: Pick<KubernetesLease, 'name' | 'namespace'>,
 ): KubernetesLease {
+  const { holderIdentity, transitions, acquireTime, renewTime, leaseDurationSeconds } = fields
   const { uid = null, resourceVersion = null } = metadata ?? {}
   return {
     ...names,
@@ -145,5 +148,6 @@ export function leaseReport(
     transitions,
     acquireTime,
     renewTime,
+    durationMs: leaseDurationSeconds * 1000 || null,
   }
 }

@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { createElection, isMandateError } from '../../index.ts'
 import { version } from '../../version.ts'
-import { memosIn, refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
+import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
 import type { StatusReport } from '../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../diagnosis/election-reports.ts'
 import type { CommandContext } from '../config/command.ts'
@@ -14,7 +14,7 @@ import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
 import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName } from '../config/election-name.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
-import { listedElections } from '../diagnosis/listed-elections.ts'
+import { listedElections, listOfCluster } from '../diagnosis/listed-elections.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
@@ -28,8 +28,10 @@ import {
   silence,
 } from '../diagnosis/read-only-backend.ts'
 import { problemsIn } from '../diagnosis/problems.ts'
-import { canList, findingsOf, isEmpty, withSpreads } from '../diagnosis/status-findings.ts'
+import { foldSpreads } from '../diagnosis/spread-reports.ts'
+import { canList, folded, NO_WORK, StoreReader } from '../diagnosis/store-reader.ts'
 import { statusText, troubleOf } from '../diagnosis/status-text.ts'
+import type { StatusFindings } from '../diagnosis/status-text.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { kindOf } from '../../errors.ts'
 import { statusSettings } from '../operator/settings.ts'
@@ -48,11 +50,9 @@ export async function status(given: CommandContext): Promise<number> {
     const look = (): Promise<Found> => lookAt(context, backend, name)
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
     const { noQuorum } = found
-    const report = await withSpreads(found.report, backend, name)
-    const findings = await findingsOf(report, backend, name, found.memos)
+    const { report, findings } = await completed(found, backend, name)
     const problems = problemsIn(findings)
-    const jobs = findings.jobs.length === 0 ? undefined : findings.jobs
-    if (wantsJson(context)) printJson('status', version, { ...report, jobs, problems })
+    if (wantsJson(context)) printJson('status', version, { ...jsonOf(report, findings), problems })
     else print(statusText(findings, problems, paletteFor(1, process.env)))
     // The table already shows each peer's reason in its PROBLEM column.
     const isShown =
@@ -78,6 +78,56 @@ export async function status(given: CommandContext): Promise<number> {
   } finally {
     await backend.close()
   }
+}
+
+/** Adds the jobs and the spreads to the elections that were found. */
+async function completed(
+  { report: first, memos, isCut = false }: Found,
+  backend: Backend<Guarantee>,
+  name: string | undefined,
+): Promise<{ readonly report: StatusReport; readonly findings: StatusFindings }> {
+  let hasTold = false
+  const reader = new StoreReader(backend, () => {
+    if (!hasTold) tell('a Lease looks old: waiting until it is renewed or expires')
+    hasTold = true
+  })
+  const read = () =>
+    name === undefined
+      ? reader.behind({ elections: first.elections, memos, hasMore: isCut })
+      : reader.named(name)
+  const withoutDeadLeader = async (election: ElectionReport): Promise<ElectionReport> =>
+    election.leader !== null && (await reader.deadLeaders.isDead(election.name))
+      ? { ...election, state: 'vacant', leader: null, lastReason: 'expired', deadLeader: election.leader.id }
+      : election
+  const [work, elections] = await Promise.all([
+    first.backend.reachable && first.cluster?.quorum.ok !== false ? read() : NO_WORK,
+    Promise.all(first.elections.map(withoutDeadLeader)),
+  ])
+  if (work.readFailure !== null) tell(`jobs or spreads could not be read: ${work.readFailure}`)
+  const report = { ...first, elections }
+  const readFailure = report.backend.problem ?? work.readFailure
+  const findings = { ...report, ...folded(elections, work), name, canList: canList(backend), readFailure }
+  return { report, findings }
+}
+
+/** Unlike the tables, this lists the elections that jobs use. `spreads` and `jobs` are present only if there are any. */
+function jsonOf(report: StatusReport, { name, spreads, jobs }: StatusFindings): object {
+  const isSpread = name !== undefined && spreads.length > 0 && report.elections[0]?.state === 'vacant'
+  return {
+    ...report,
+    elections: isSpread
+      ? []
+      : name === undefined
+        ? foldSpreads(report.elections).elections
+        : report.elections,
+    ...(spreads.length > 0 && { spreads }),
+    ...(jobs.length > 0 && { jobs }),
+  }
+}
+
+/** A store in which there is nothing to check is usually the wrong one, or has another prefix. */
+function isEmpty({ cluster, elections, jobs, spreads }: StatusFindings): boolean {
+  return cluster === null && elections.length + jobs.length + spreads.length === 0
 }
 
 /** Candidates on a drained machine are in no queue, so the report would not show that they are waiting. */
@@ -121,8 +171,8 @@ async function lookAt(
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
-  const isCut = view.answers.some(({ hasMoreElections }) => hasMoreElections)
-  return { report, memos: memosIn(view), noQuorum, isCut, missing: report.cluster?.missing ?? [] }
+  const { memos, hasMore: isCut } = listOfCluster(report, view)
+  return { report, memos, noQuorum, isCut, missing: report.cluster?.missing ?? [] }
 }
 
 /** Reports on stderr what is missing, whenever that changes. */

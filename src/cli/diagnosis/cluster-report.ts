@@ -67,11 +67,6 @@ export function bestView({ answers }: ClusterView): PeerStatus | undefined {
   return ranked[0]
 }
 
-/** The elections for which any peer keeps a memo. */
-export function memosIn({ answers }: ClusterView): readonly string[] {
-  return [...new Set(answers.flatMap(({ memos = [] }) => memos))]
-}
-
 export function reportOf(
   backend: EmbeddedBackend<Guarantee>,
   view: ClusterView,

@@ -16,6 +16,8 @@ export interface ElectionReport {
   readonly expiresInMs: number | null
   readonly waiting: readonly { readonly id: string; readonly priority: number }[]
   readonly lastReason: string | null
+  /** The leader that a Kubernetes Lease still names, although it has stopped renewing. */
+  readonly deadLeader?: string
 }
 
 interface MergedElection extends ElectionStatus {

@@ -1,6 +1,5 @@
 /** Finds and judges the scheduled jobs that `status`, `/ui` and the metrics show. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
-import { isMandateError } from '../../errors.ts'
 import { jobHealth, type JobHealth } from '../../jobs/job-health.ts'
 import { hasMemo } from '../../jobs/memos.ts'
 import { readJob, readJobs } from '../../jobs/read-jobs.ts'
@@ -8,7 +7,7 @@ import type { JobRecord } from '../../jobs/record.ts'
 import { durationOf } from '../../jobs/stored-job.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import { answerLimitOf, ignoreRefusal } from './read-only-backend.ts'
 
 const NAMES_AT_ONCE = 20
 
@@ -56,25 +55,14 @@ export function jobNamesIn(memos: readonly string[]): readonly string[] {
   return [...new Set([...groups, ...memos.filter((memo) => ownersOf(memo).length === 0)])].toSorted()
 }
 
-interface FoldedElection {
-  readonly name: string
-  readonly state: string
-  readonly waiting: readonly unknown[]
-}
-
-/** Leaves out the elections that these jobs use, and an unused one that merely has their name, unless that is `kept`. */
-export function withoutJobElections<E extends FoldedElection>(
+/** Leaves out the elections that these jobs use. */
+export function withoutJobElections<E extends { readonly name: string }>(
   elections: readonly E[],
   jobs: readonly JobReport[],
-  kept?: string,
 ): readonly E[] {
   const names = new Set(jobs.map(({ name }) => name))
   const groups = new Set(jobs.flatMap(({ name, isCommand }) => (isCommand ? [] : name)))
-  return elections.filter(({ name, state, waiting }) =>
-    names.has(name)
-      ? name === kept || state !== 'vacant' || waiting.length > 0
-      : !belongsToJobs(name, groups),
-  )
+  return elections.filter(({ name }) => names.has(name) || !belongsToJobs(name, groups))
 }
 
 export function belongsToJobs(election: string, names: ReadonlySet<string>): boolean {
@@ -96,10 +84,4 @@ export function problemsFirst(jobs: readonly JobReport[]): readonly JobReport[] 
 /** How long the latest run took, or has been running, in ms. */
 export function runningTimeOf(record: JobRecord, nowMs: number): number | null {
   return durationOf(record.outcome === 'running' ? { ...record, endedAt: nowMs } : record)
-}
-
-/** A refusal is ignored, because most elections have no jobs, and their users may have no access to job records. */
-function ignoreRefusal(error: unknown): undefined {
-  if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
-  throw error
 }

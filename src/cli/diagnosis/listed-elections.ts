@@ -1,14 +1,27 @@
 /** The elections of a store that can list them, in the form that a cluster reports. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { Leader } from '../../election/leader.ts'
 import { timeLimit } from '../../waiting/within.ts'
+import type { StatusReport } from './cluster-report.ts'
 import type { ElectionReport } from './election-reports.ts'
 import { answerLimitOf, leaderJson } from './read-only-backend.ts'
 
 export interface ListedElections {
   readonly elections: readonly ElectionReport[]
+  /** The elections that have a memo. */
   readonly memos: readonly string[]
+  /** Whether the list was truncated. */
   readonly hasMore: boolean
+}
+
+/** `report` is that of `view`. */
+export function listOfCluster({ elections }: StatusReport, { answers }: ClusterView): ListedElections {
+  return {
+    elections,
+    memos: [...new Set(answers.flatMap(({ memos = [] }) => memos))],
+    hasMore: answers.some(({ hasMoreElections }) => hasMoreElections),
+  }
 }
 
 /** Empty if the backend cannot list its elections. @throws CANCELLED after its time limit, and errors of the store */

@@ -26,6 +26,8 @@ export interface JudgedElection {
   readonly name: string
   readonly state: 'led' | 'vacant' | 'unknown'
   readonly waiting: readonly unknown[]
+  /** A leader that the store still names, although it has stopped renewing. */
+  readonly deadLeader?: string
 }
 
 export interface Findings {
@@ -46,6 +48,7 @@ export interface Findings {
 type Remedy = Pick<Problem, 'advice' | 'command'>
 
 const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
+const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
 
 export function problemsIn(findings: Findings): readonly Problem[] {
   const { at, readFailure, cluster, elections, jobs, spreads } = findings
@@ -61,11 +64,14 @@ export function problemsIn(findings: Findings): readonly Problem[] {
 }
 
 /** An election that nobody asked about and nobody waits for is simply idle, like that of a `tryLead()` between calls. */
-export function electionHealth({ name, state, waiting }: JudgedElection, wanted: string | undefined): Health {
+export function electionHealth(election: JudgedElection, wanted: string | undefined): Health {
+  const { name, state, waiting, deadLeader } = election
   if (state === 'unknown') return { state: 'failing', reason: 'has no known leader' }
   if (state === 'led') return FINE
   if (waiting.length > 0) return { state: 'failing', reason: 'has candidates, but no leader' }
   if (name !== wanted) return FINE
+  if (deadLeader !== undefined)
+    return { state: 'failing', reason: `has no leader, because ${deadLeader} has stopped renewing its lease` }
   return { state: 'failing', reason: 'has no leader, and no job or spread is stored under that name' }
 }
 
@@ -99,10 +105,9 @@ function electionProblems(election: JudgedElection, { name: wanted, canList }: F
     ? { advice: `${check} To list what is stored:`, command: 'mandate status' }
     : { advice: check, command: null }
   const isUnused = election.state === 'vacant' && election.waiting.length === 0
+  const remedy = election.deadLeader === undefined ? (isUnused ? search : DOCTOR) : NO_REPLICA
   const description = `Election '${name}' ${health.reason}`
-  return [
-    { kind: 'election', headline: `${name} has no leader`, description, ...(isUnused ? search : DOCTOR) },
-  ]
+  return [{ kind: 'election', headline: `${name} has no leader`, description, ...remedy }]
 }
 
 const JOB_HEADLINES = {
@@ -151,7 +156,7 @@ function commandRemedy({ name, health }: JobReport): Remedy {
   return { advice: `Its output is in the log of that host.${retry}`, command: null }
 }
 
-function spreadProblem({ name, health, planner, failingKeys, replicas }: SpreadReport): Problem {
+function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): Problem {
   const problem = (headline: string, advice: string): Problem => ({
     kind: 'spread',
     headline: `${name} ${headline}`,
@@ -159,19 +164,24 @@ function spreadProblem({ name, health, planner, failingKeys, replicas }: SpreadR
     advice: `${advice} To check again:`,
     command: `mandate status ${quoted(name)} --check`,
   })
-  const broken = replicas.find(({ steppedAside }) => steppedAside)
-  if (broken !== undefined)
-    return problem('has a broken replica', `Repair and restart ${broken.id}, or wait until it tries again.`)
-  if (failingKeys > 0)
-    return problem(
-      `has ${counted(failingKeys, 'failing key')}`,
-      'Keys are retried within 30 s. Fix the cause, or leave the key out of setKeys().',
-    )
-  if (planner === null) return problem('has no planner', 'Start a replica, unless one is just taking over.')
-  return problem(
-    'has unled keys',
-    'A handover ends within a lease. If this lasts, call setKeys() on every replica.',
-  )
+  switch (health.cause ?? 'unled-keys') {
+    case 'broken-replica': {
+      const id = replicas.find(({ steppedAside }) => steppedAside)?.id
+      return problem('has a broken replica', `Repair and restart ${id}, or wait until it tries again.`)
+    }
+    case 'failing-keys':
+      return problem(
+        `has ${counted(failingKeys, 'failing key')}`,
+        'Keys are retried within 30 s. Fix the cause, or leave the key out of setKeys().',
+      )
+    case 'no-plan':
+      return problem('has no plan', 'Start a replica, unless one is just taking over.')
+    case 'unled-keys':
+      return problem(
+        'has unled keys',
+        'A handover ends within a lease. If this lasts, call setKeys() on every replica.',
+      )
+  }
 }
 
 export function counted(count: number, noun: string): string {

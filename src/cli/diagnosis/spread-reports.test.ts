@@ -5,7 +5,8 @@ import { prometheusText } from '../../observability/prometheus-text.ts'
 import { encodePlan, MEMBER } from '../../spread/plan.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
 import { dashboardPage } from '../http/dashboard/page.ts'
-import { foldSpreads, spreadsNamed, spreadMetrics } from './spread-reports.ts'
+import { foldSpreads, spreadMetrics } from './spread-reports.ts'
+import { StoreReader } from './store-reader.ts'
 
 function led(name: string, id: string, metadata: Metadata = {}) {
   const leader = { id, token: '1', scope: 's', rank: null, metadata }
@@ -57,7 +58,7 @@ test('a spread can be read by its name from a store that lists nothing', async (
   const world = new SpreadWorld(tenants(6))
   await world.start(2)
   const { backend } = world.cluster.process('operator')
-  const read = (name: string) => world.cluster.run(spreadsNamed(backend, name))
+  const read = async (name: string) => (await world.cluster.run(new StoreReader(backend).named(name))).spreads
   expect(await read('tenants')).toMatchObject([
     { keys: 6, unledKeys: 0, replicas: [{ keys: 3 }, { keys: 3 }] },
   ])
@@ -73,7 +74,8 @@ test('a replica that has stepped aside is found beyond the seats of the plan, wi
   await world.cluster.run(spread.joined)
   await world.cluster.until(() => !spread.state.isJoined)
   await world.untilAllLed()
-  const [report] = await world.cluster.run(spreadsNamed(world.cluster.process('operator').backend, 'tenants'))
+  const reader = new StoreReader(world.cluster.process('operator').backend)
+  const [report] = (await world.cluster.run(reader.named('tenants'))).spreads
   expect(report).toMatchObject({
     unledKeys: 0,
     replicas: [

@@ -12,7 +12,8 @@ import { LOOK_AHEAD } from '../../spread/roster.ts'
 import { decodeSeat } from '../../spread/seat-report.ts'
 import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import type { DeadLeaders } from './dead-leaders.ts'
+import { answerLimitOf, ignoreRefusal } from './read-only-backend.ts'
 
 /** The numbers of keys come from the plan, so they are null while there is none. */
 export interface SpreadReport {
@@ -22,7 +23,12 @@ export interface SpreadReport {
   readonly unledKeys: number | null
   readonly failingKeys: number
   readonly replicas: readonly ReplicaReport[]
-  readonly health: Health
+  readonly health: SpreadHealth
+}
+
+export interface SpreadHealth extends Health {
+  /** Absent if the spread is fine. */
+  readonly cause?: 'broken-replica' | 'failing-keys' | 'no-plan' | 'unled-keys'
 }
 
 export interface ReplicaReport {
@@ -40,7 +46,7 @@ export interface ReplicaReport {
 
 type KnownLeader = { readonly id: string; readonly metadata: Metadata } | null
 
-interface ListedElection {
+export interface ListedElection {
   readonly name: string
   readonly state?: string
   readonly leader: KnownLeader
@@ -64,6 +70,7 @@ export function foldSpreads<E extends ListedElection>(
 export async function spreadsNamed(
   backend: Backend<Guarantee>,
   name: string,
+  deadLeaders: DeadLeaders,
 ): Promise<readonly SpreadReport[]> {
   const signal = AbortSignal.timeout(answerLimitOf(backend))
   const leaders = new Map<SpreadPart, KnownLeader>()
@@ -83,13 +90,20 @@ export async function spreadsNamed(
     const last = found.findLastIndex((leader) => leader !== null)
     if (last !== -1 && from + last > highest) await readSeats(from + length, from + last)
   }
+  const dropIfDead = async (part: SpreadPart): Promise<void> => {
+    if (leaders.get(part) !== null && (await deadLeaders.isDead(spreadElectionName(name, part))))
+      leaders.delete(part)
+  }
   try {
-    // Most names are not spreads, and the store may refuse the longer name or the access to it.
-    const planner = await read('plan').catch(() => null)
+    const planner = (await read('plan').catch(ignoreRefusal)) ?? null
     if (planner === null) return []
     const { seats = [], weights = [] } = decodePlan(planner.metadata) ?? {}
     const slots = [...weights.keys()].filter((slot) => weights[slot] !== 0)
     await Promise.all([readSeats(0, Math.max(0, ...seats)), ...slots.map((slot) => read(`slot.${slot}`))])
+    // With the Kubernetes option `lease`, every name leads to the same election.
+    if (seats.length === 0 && ![...leaders.values()].some((leader) => leader !== null && isMember(leader)))
+      return []
+    await Promise.all([...leaders.keys()].map(dropIfDead))
     return [spreadReport(name, (part) => leaders.get(part) ?? null)]
   } finally {
     await Promise.all(opened.map((election) => election.close()))
@@ -128,7 +142,12 @@ function spreadReport(name: string, leaderOf: (part: SpreadPart) => KnownLeader)
   return { ...facts, health: spreadHealth(facts) }
 }
 
-function spreadHealth({ keys, unledKeys, failingKeys, replicas }: Omit<SpreadReport, 'health'>): Health {
+function spreadHealth({
+  keys,
+  unledKeys,
+  failingKeys,
+  replicas,
+}: Omit<SpreadReport, 'health'>): SpreadHealth {
   const broken = replicas.find(({ steppedAside }) => steppedAside)
   const failing = broken ?? replicas.find((replica) => replica.failingKeys > 0)
   if (failing !== undefined) {
@@ -140,12 +159,14 @@ function spreadHealth({ keys, unledKeys, failingKeys, replicas }: Omit<SpreadRep
     const [example] = examples
     const which =
       example && `${failingKeys === 1 ? ',' : ', such as'} '${example.key}' on ${id}: ${example.error}`
-    return { state: 'failing', reason: what + (which ?? '') }
+    const cause = broken === undefined ? 'failing-keys' : 'broken-replica'
+    return { state: 'failing', cause, reason: what + (which ?? '') }
   }
-  if (unledKeys === null) return { state: 'overdue', reason: 'has no plan, so its replicas may all be down' }
+  if (unledKeys === null)
+    return { state: 'overdue', cause: 'no-plan', reason: 'has no plan, so its replicas may all be down' }
   return unledKeys === 0
     ? FINE
-    : { state: 'overdue', reason: `has no leader for ${unledKeys} of ${keys} keys` }
+    : { state: 'overdue', cause: 'unled-keys', reason: `has no leader for ${unledKeys} of ${keys} keys` }
 }
 
 /** In percent of all keys. */

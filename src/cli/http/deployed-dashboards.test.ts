@@ -15,7 +15,7 @@ import { spreadMetrics, vanishedSpread } from '../diagnosis/spread-reports.ts'
 import { commandMetrics } from '../commands/run/run-answers.ts'
 import { ElectionView } from '../commands/serve/election-view.ts'
 import { serveMetrics } from '../commands/serve/serve-metrics.ts'
-import { observerUp } from '../commands/serve/stored-work.ts'
+import { observerUp } from '../commands/serve/work-watch.ts'
 import { startHttp } from './start-http.ts'
 
 const read = (path: string): string =>

@@ -27,7 +27,7 @@ import { Liveness } from './liveness.ts'
 import type { LivenessFacts } from './liveness.ts'
 import { electionRoutes, newsOf } from './routes.ts'
 import { serveMetrics } from './serve-metrics.ts'
-import { StoredWork } from './stored-work.ts'
+import { WorkWatch } from './work-watch.ts'
 
 export interface ElectionAnswersOptions extends Pick<
   SettingValues,
@@ -66,7 +66,7 @@ export class ElectionAnswers {
   readonly #counts: ElectionMetrics
   readonly #failures = new Counter()
   readonly #history = new LeaderHistory()
-  readonly #stored: StoredWork
+  readonly #stored: WorkWatch
   #failedAtMs = Number.NEGATIVE_INFINITY
   #server: HttpServer | undefined
   #election: Election | undefined
@@ -75,7 +75,7 @@ export class ElectionAnswers {
     const { election, leaseMs, livezTolerance: toleranceMs, candidate } = options
     this.#options = options
     this.#view = new ElectionView(options)
-    this.#stored = new StoredWork({
+    this.#stored = new WorkWatch({
       backend: options.backend,
       name: election,
       isObserver: candidate === null,

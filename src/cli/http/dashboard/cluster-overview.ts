@@ -1,11 +1,14 @@
 /** What the dashboard of a peer shows: its whole cluster. */
 import type { Guarantee } from '../../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
-import { memosIn, reportOf } from '../../diagnosis/cluster-report.ts'
+import { reportOf } from '../../diagnosis/cluster-report.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
-import { allJobsOf, belongsToJobs, jobNamesIn } from '../../diagnosis/job-reports.ts'
-import type { JobReport } from '../../diagnosis/job-reports.ts'
+import { belongsToJobs, jobNamesIn } from '../../diagnosis/job-reports.ts'
+import { listOfCluster } from '../../diagnosis/listed-elections.ts'
+import type { ListedElections } from '../../diagnosis/listed-elections.ts'
 import { markOf } from '../../diagnosis/read-only-backend.ts'
+import { hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
+import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import { LeaderHistory } from './leader-history.ts'
 import type { Overview } from './overview.ts'
 import { doubtsAbout, StoreWatch } from './store-watch.ts'
@@ -13,21 +16,21 @@ import { doubtsAbout, StoreWatch } from './store-watch.ts'
 export class ClusterOverview {
   readonly #history = new LeaderHistory()
   #report: StatusReport | undefined
-  #jobNames: readonly string[] = []
-  #jobs: StoreWatch<readonly JobReport[]> | undefined
+  #listed: ListedElections = { elections: [], memos: [], hasMore: false }
+  #work: StoreWatch<StoredWork> | undefined
 
   /** Call this with each new status of the peers. */
   update(backend: EmbeddedBackend<Guarantee>, view: ClusterView): void {
     const report = reportOf(backend, view, undefined, Date.now())
     this.#report = report
-    this.#jobNames = jobNamesIn(memosIn(view))
-    if (this.#jobNames.length > 0)
-      this.#jobs ??= new StoreWatch({
-        read: () => allJobsOf(backend, this.#jobNames),
-        isEmpty: (jobs) => jobs.length === 0,
+    this.#listed = listOfCluster(report, view)
+    if (this.#listed.memos.length > 0 || this.#listed.hasMore)
+      this.#work ??= new StoreWatch({
+        read: () => new StoreReader(backend).behind(this.#listed),
+        isEmpty: hasNoWork,
       })
     // Each tick of a job would be an entry in the history.
-    const names = new Set(this.#jobNames)
+    const names = new Set(jobNamesIn(this.#listed.memos))
     const elections = report.elections
       .filter(({ name }) => !belongsToJobs(name, names))
       .map(({ leader, ...rest }) => ({
@@ -40,12 +43,12 @@ export class ClusterOverview {
   get overview(): Overview {
     const at = Date.now()
     const { cluster = null, elections = [] } = this.#report ?? {}
-    const jobs = cluster?.quorum.ok === true ? this.#jobs?.look() : undefined
+    const work = cluster?.quorum.ok === true ? this.#work?.look() : undefined
     return {
       at,
       cluster,
-      jobs: jobs?.value ?? [],
-      ...(jobs === undefined ? { isOutdated: cluster === null } : doubtsAbout(jobs)),
+      ...work?.value,
+      ...(work === undefined ? { isOutdated: cluster === null } : doubtsAbout(work)),
       elections: elections.map(({ name, state, leader, lastReason, waiting, ...lease }) => ({
         lease,
         name,

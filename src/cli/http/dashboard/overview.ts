@@ -1,17 +1,14 @@
 /** What the dashboard shows. */
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
-import type { JobReport } from '../../diagnosis/job-reports.ts'
-import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
+import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 
-export interface Overview {
+export interface Overview extends Partial<StoredWork> {
   /** In ms since 1970. */
   readonly at: number
   /** The election of this process. Undefined for a peer, and for a name that only has jobs or a spread. */
   readonly name?: string | undefined
-  /** Why jobs or the list of elections could not be read. */
-  readonly readFailure?: string | null
   /** True while the store has not been read for a while, as when the page has just been opened. */
   readonly isOutdated?: boolean
   readonly elections: readonly (Pick<ElectionReport, 'name' | 'state' | 'leader'> & {
@@ -26,9 +23,6 @@ export interface Overview {
   })[]
   /** Null if the backend has no peers, or if they have not answered yet. */
   readonly cluster: StatusReport['cluster']
-  readonly jobs?: readonly JobReport[]
-  /** The spread of the election's name, for backends that do not list its parts in `elections`. */
-  readonly spreads?: readonly SpreadReport[]
   /** The leaderships of the last hour, latest first. */
   readonly leaderships: readonly ObservedLeadership[]
 }

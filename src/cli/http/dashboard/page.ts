@@ -1,8 +1,7 @@
 /** `/ui`: a verdict, and tables that need no JavaScript. The script of playground/dashboard.tsx updates them and adds pictures. */
 import { createHash } from 'node:crypto'
-import { withoutJobElections } from '../../diagnosis/job-reports.ts'
 import { problemsIn } from '../../diagnosis/problems.ts'
-import { foldSpreads } from '../../diagnosis/spread-reports.ts'
+import { folded, NO_WORK } from '../../diagnosis/store-reader.ts'
 import type { Answer } from '../http-server.ts'
 import { user } from './cells.ts'
 import { jobTable } from './job-table.ts'
@@ -33,9 +32,10 @@ export function dashboardPage(
   probes: Probes,
   operations: Operations | null,
 ): Answer {
-  const overview = folded(observed)
-  const { name, readFailure = null, cluster, jobs = [], spreads = [], leaderships, at } = overview
-  const problems = problemsIn({ ...overview, name, readFailure, jobs, spreads, canList: false })
+  const { name } = observed
+  const overview = { ...observed, ...folded(observed.elections, { ...NO_WORK, ...observed }, name) }
+  const { cluster, jobs, spreads, leaderships, at } = overview
+  const problems = problemsIn({ ...overview, name, canList: false })
   const verdict = verdictOn(overview, problems)
   return page(
     200,
@@ -50,19 +50,6 @@ export function dashboardPage(
 <div data-live>${peerTable(cluster?.peers ?? [])}${leadershipTable(leaderships, at)}</div>
 </main>`,
   )
-}
-
-/** Replaces the elections that jobs and spreads use by those jobs and spreads. */
-function folded(observed: Overview): Overview {
-  const { name, jobs = [], spreads: named = [] } = observed
-  const { elections, spreads: listed } = foldSpreads(observed.elections)
-  const isNamed = (spread: { readonly name: string }): boolean =>
-    named.some((each) => each.name === spread.name)
-  return {
-    ...observed,
-    elections: withoutJobElections(elections, jobs, name),
-    spreads: [...named, ...listed.filter((spread) => !isNamed(spread))],
-  }
 }
 
 /** Asks for the token. The script of the page sends it, and then shows the dashboard. */

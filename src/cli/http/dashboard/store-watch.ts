@@ -1,4 +1,5 @@
 /** Something in the store, such as jobs or a spread. It is read only while somebody looks at the dashboard or scrapes the metrics. */
+import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import { readable } from '../../terminal/error-text.ts'
 
 const REFRESH_MS = 2000
@@ -6,6 +7,8 @@ const REFRESH_MS = 2000
 const WHILE_EMPTY_MS = 15_000
 /** A store with thousands of records gets this many times the duration of a read to do other things. */
 const REST_FACTOR = 4
+/** A read that waited for a dead leader's lease was slow without being expensive. */
+const REST_MAX_MS = 15_000
 /** Longer than the pause between two requests of a tab in the background. */
 const CURRENT_MS = 150_000
 
@@ -46,7 +49,8 @@ export class StoreWatch<T> {
       const value = await this.#question.read()
       this.#reading = { value, at, failure: null }
       const tookMs = performance.now() - startMs
-      restMs = this.#question.isEmpty(value) ? WHILE_EMPTY_MS : Math.max(REFRESH_MS, REST_FACTOR * tookMs)
+      if (this.#question.isEmpty(value)) restMs = WHILE_EMPTY_MS
+      else restMs = Math.max(REFRESH_MS, Math.min(REST_FACTOR * tookMs, REST_MAX_MS))
     } catch (error) {
       this.#reading = { value: undefined, at, failure: readable(error) }
     }
@@ -56,12 +60,12 @@ export class StoreWatch<T> {
 }
 
 /** What a page has to admit about its readings. */
-export function doubtsAbout(...readings: readonly Reading<unknown>[]): {
+export function doubtsAbout(...readings: readonly Reading<Pick<StoredWork, 'readFailure'>>[]): {
   readonly readFailure: string | null
   readonly isOutdated: boolean
 } {
   return {
-    readFailure: readings.find(({ failure }) => failure !== null)?.failure ?? null,
+    readFailure: readings.flatMap(({ failure, value }) => failure ?? value?.readFailure ?? [])[0] ?? null,
     isOutdated: readings.some(({ at }) => Date.now() - at > CURRENT_MS),
   }
 }

@@ -4,56 +4,51 @@ import { jobMetrics } from '../../../jobs/metrics.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
-import { allJobsOf, jobNamesIn, jobsOf } from '../../diagnosis/job-reports.ts'
-import type { JobReport } from '../../diagnosis/job-reports.ts'
 import { listedElections } from '../../diagnosis/listed-elections.ts'
-import { spreadMetrics, spreadsNamed, vanishedSpread } from '../../diagnosis/spread-reports.ts'
-import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
+import { spreadMetrics, vanishedSpread } from '../../diagnosis/spread-reports.ts'
+import { hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
+import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
 
 /** Jobs that take over from a schedule lead its election for a moment at each tick, which makes no standing leader. */
 const STANDING_MS = 5000
 
-interface Named {
-  readonly jobs: readonly JobReport[]
-  readonly spreads: readonly SpreadReport[]
-}
-
-interface Others {
+interface Listed extends StoredWork {
   readonly elections: readonly ElectionReport[]
-  readonly jobs: readonly JobReport[]
 }
 
-export interface StoredWorkOptions {
+export interface WorkWatchOptions {
   readonly backend: Backend
   readonly name: string
-  /** A spread has no candidates under its own name, so only an observer looks for one. */
+  /** False for a candidate, whose name always stands for an election. */
   readonly isObserver: boolean
   /** Called after each read of the store. */
   readonly answered: () => void
 }
 
-export class StoredWork {
-  readonly #options: StoredWorkOptions
-  readonly #named: StoreWatch<Named>
-  readonly #others: StoreWatch<Others>
+export class WorkWatch {
+  readonly #options: WorkWatchOptions
+  readonly #reader: StoreReader
+  readonly #named: StoreWatch<StoredWork>
+  readonly #listed: StoreWatch<Listed>
   /** What the name has been seen to stand for. An outage, or the end of all replicas, does not change that. */
   readonly #uses = new Set<'election' | 'command' | 'jobs' | 'spread'>()
   #standing: NodeJS.Timeout | undefined
 
-  constructor(options: StoredWorkOptions) {
+  constructor(options: WorkWatchOptions) {
     const { answered, isObserver } = options
     this.#options = options
+    this.#reader = new StoreReader(options.backend)
     this.#named = new StoreWatch({
       read: () => this.#readNamed(),
       // An observer that has found nothing is usually waiting for the application to start.
-      isEmpty: ({ jobs, spreads }) => jobs.length + spreads.length === 0 && this.#uses.has('election'),
+      isEmpty: (work) => hasNoWork(work) && this.#uses.has('election'),
       answered,
     })
-    this.#others = new StoreWatch({
-      read: () => this.#readOthers(),
-      isEmpty: ({ elections, jobs }) => elections.length + jobs.length === 0,
+    this.#listed = new StoreWatch({
+      read: () => this.#readListed(),
+      isEmpty: (listed) => hasNoWork(listed) && listed.elections.length === 0,
       answered,
     })
     if (!isObserver) this.#uses.add('election')
@@ -79,13 +74,15 @@ export class StoredWork {
     this.#named.look()
   }
 
-  overview(): Pick<Overview, 'jobs' | 'spreads' | 'readFailure' | 'isOutdated'> & Pick<Others, 'elections'> {
-    const [named, others] = [this.#named.look(), this.#others.look()]
+  overview(): Listed & Pick<Overview, 'isOutdated'> {
+    const [named, listed] = [this.#named.look(), this.#listed.look()]
+    const isOther = ({ name }: { readonly name: string }): boolean => name !== this.#options.name
+    const { elections = [], jobs = [], spreads = [] } = listed.value ?? {}
     return {
-      elections: others.value?.elections ?? [],
-      jobs: [...(named.value?.jobs ?? []), ...(others.value?.jobs ?? [])],
-      spreads: named.value?.spreads ?? [],
-      ...doubtsAbout(named, others),
+      elections,
+      jobs: [...(named.value?.jobs ?? []), ...jobs.filter(isOther)],
+      spreads: [...(named.value?.spreads ?? []), ...spreads.filter(isOther)],
+      ...doubtsAbout(named, listed),
     }
   }
 
@@ -94,29 +91,24 @@ export class StoredWork {
     const { name } = this.#options
     const { value, at } = this.#named.look()
     return [
-      observerUp(name, isConnected && value !== undefined),
+      observerUp(name, isConnected && value?.readFailure === null),
       ...jobMetrics(name, value?.jobs ?? [], at),
       ...spreadMetrics(value?.spreads ?? []),
     ]
   }
 
-  async #readNamed(): Promise<Named> {
-    const { backend, name, isObserver } = this.#options
-    const [jobs, spreads] = await Promise.all([
-      jobsOf(backend, name),
-      isObserver ? spreadsNamed(backend, name) : [],
-    ])
-    for (const { isCommand } of jobs) this.#uses.add(isCommand ? 'command' : 'jobs')
-    if (spreads.length > 0) this.#uses.add('spread')
-    const hasVanished = spreads.length === 0 && this.#uses.has('spread')
-    return { jobs, spreads: hasVanished ? [vanishedSpread(name)] : spreads }
+  async #readNamed(): Promise<StoredWork> {
+    const { name } = this.#options
+    const work = await this.#reader.named(name)
+    for (const { isCommand } of work.jobs) this.#uses.add(isCommand ? 'command' : 'jobs')
+    if (work.spreads.length > 0) this.#uses.add('spread')
+    const hasVanished = work.spreads.length === 0 && work.readFailure === null && this.#uses.has('spread')
+    return hasVanished ? { ...work, spreads: [vanishedSpread(name)] } : work
   }
 
-  async #readOthers(): Promise<Others> {
-    const { backend, name } = this.#options
-    const { elections, memos } = await listedElections(backend)
-    const names = jobNamesIn(memos).filter((other) => other !== name)
-    return { elections, jobs: await allJobsOf(backend, names) }
+  async #readListed(): Promise<Listed> {
+    const list = await listedElections(this.#options.backend)
+    return { elections: list.elections, ...(await this.#reader.behind(list)) }
   }
 }
 

@@ -1,0 +1,97 @@
+/** Gathers what `mandate status`, `/ui` and the metrics judge, so that they all see the same jobs and spreads. */
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isWrong } from '../../observability/health-state.ts'
+import { readable } from '../terminal/error-text.ts'
+import { DeadLeaders } from './dead-leaders.ts'
+import { allJobsOf, jobNamesIn, jobsOf, withoutJobElections } from './job-reports.ts'
+import type { JobReport } from './job-reports.ts'
+import type { ListedElections } from './listed-elections.ts'
+import { hasStatus } from './quorum-watch.ts'
+import { foldSpreads, spreadsNamed } from './spread-reports.ts'
+import type { ListedElection, SpreadReport } from './spread-reports.ts'
+
+/** What a store holds besides ordinary elections. */
+export interface StoredWork {
+  readonly jobs: readonly JobReport[]
+  readonly spreads: readonly SpreadReport[]
+  /** Why a part of it could not be read. The other parts are still valid. */
+  readonly readFailure: string | null
+}
+
+export const NO_WORK: StoredWork = { jobs: [], spreads: [], readFailure: null }
+
+/** False after a failure, because there may be some. */
+export function hasNoWork({ jobs, spreads, readFailure }: StoredWork): boolean {
+  return jobs.length + spreads.length === 0 && readFailure === null
+}
+
+export function canList(backend: Backend<Guarantee>): boolean {
+  return backend.listElections !== undefined || hasStatus(backend)
+}
+
+export class StoreReader {
+  readonly #backend: Backend<Guarantee>
+  readonly deadLeaders: DeadLeaders
+
+  /** `onWait` is called when a read has to wait for a leader's renewal. */
+  constructor(backend: Backend<Guarantee>, onWait?: () => void) {
+    this.#backend = backend
+    this.deadLeaders = new DeadLeaders(backend, onWait)
+  }
+
+  /** Everything that uses `name`, which every backend can read. Never rejects. */
+  named(name: string): Promise<StoredWork> {
+    return gathered(jobsOf(this.#backend, name), this.#spreadsNamed([name]))
+  }
+
+  /** What a list of elections does not show. Never rejects. */
+  behind({ elections, memos, hasMore }: ListedElections): Promise<StoredWork> {
+    // A spread whose slots were cut off the list would seem to have no leaders.
+    const doubtful = hasMore ? foldSpreads(elections).spreads.filter(({ health }) => isWrong(health)) : []
+    return gathered(
+      allJobsOf(this.#backend, jobNamesIn(memos)),
+      this.#spreadsNamed(doubtful.map(({ name }) => name)),
+    )
+  }
+
+  async #spreadsNamed(names: readonly string[]): Promise<readonly SpreadReport[]> {
+    const reads = names.map((name) => spreadsNamed(this.#backend, name, this.deadLeaders))
+    return (await Promise.all(reads)).flat()
+  }
+}
+
+async function gathered(
+  jobs: Promise<readonly JobReport[]>,
+  spreads: Promise<readonly SpreadReport[]>,
+): Promise<StoredWork> {
+  let readFailure: string | null = null
+  const none = (error: unknown): [] => {
+    readFailure ??= readable(error)
+    return []
+  }
+  const read = await Promise.all([jobs.catch(none), spreads.catch(none)])
+  return { jobs: read[0], spreads: read[1], readFailure }
+}
+
+interface FoldedElection extends ListedElection {
+  readonly state: string
+  readonly waiting: readonly unknown[]
+}
+
+/**
+ * Replaces the elections that jobs and spreads use by those jobs and spreads. An unused election that merely has their
+ * name is left out too, unless it is `kept`.
+ */
+export function folded<E extends FoldedElection>(
+  all: readonly E[],
+  work: StoredWork,
+  kept?: string,
+): StoredWork & { readonly elections: readonly E[] } {
+  const { elections, spreads: listed } = foldSpreads(all)
+  const named = new Set(work.spreads.map(({ name }) => name))
+  const spreads = [...work.spreads, ...listed.filter(({ name }) => !named.has(name))]
+  const taken = new Set([...work.jobs, ...spreads].map(({ name }) => name))
+  const isShown = ({ name, state, waiting }: E): boolean =>
+    !taken.has(name) || name === kept || state !== 'vacant' || waiting.length > 0
+  return { ...work, spreads, elections: withoutJobElections(elections, work.jobs).filter(isShown) }
+}
