@@ -6,7 +6,7 @@ import { commonKind, failureKinds } from './kinds.ts'
 const unavailable = (cause: unknown) => new MandateError('BACKEND_UNAVAILABLE', 'no', {}, { cause })
 
 it('the manual describes every kind', () => {
-  const page = readFileSync(new URL('../../docs/reference/failure-kinds.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../docs/reference/errors.md', import.meta.url), 'utf8')
   expect(failureKinds.filter((kind) => !page.includes(`\`${kind}\``))).toEqual([])
 })
 

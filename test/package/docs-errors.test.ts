@@ -13,9 +13,9 @@ import type { MandateErrorCode } from '../../src/errors.ts'
 const root = resolve(import.meta.dirname, '../..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 
-/** The sections of a page: each second-level heading, and everything up to the next one. */
+/** The sections of a page: each third-level heading, and everything up to the next one. */
 function sectionsOf(page: string): Map<string, string> {
-  const [, ...parts] = page.split(/^## /m)
+  const [, ...parts] = page.split(/^### /m)
   return new Map(
     parts.map((part) => {
       const end = part.indexOf('\n')
@@ -46,7 +46,7 @@ function thrownCodes(): Set<string> {
   return thrown
 }
 
-const sections = sectionsOf(read('docs/reference/errors.md'))
+const sections = sectionsOf(read('docs/reference/errors.md').split('\n## Kinds\n')[0] ?? '')
 const details = detailsOf(read('src/errors.ts'))
 const thrown = thrownCodes()
 
@@ -56,13 +56,13 @@ describe('docs/reference/errors.md', () => {
   })
 
   it.each(mandateErrorCodes)('names the details of %s as their type does', (code) => {
-    const line = /^- `details`: (.*)$/m.exec(sections.get(code) ?? '')?.[1] ?? ''
+    const line = / Details: (.*)$/m.exec(sections.get(code) ?? '')?.[1] ?? ''
     expect([...line.matchAll(/`([^`]+)`/g)].map(([, name]) => name)).toEqual(details.get(code))
     expect(details.get(code)?.length).toBeGreaterThan(0)
   })
 
   it.each(mandateErrorCodes)('gives the exit code of %s', (code: MandateErrorCode) => {
-    const line = /^- exit code (\d+)$/m.exec(sections.get(code) ?? '')?.[1]
+    const line = /^Exit code (\d+)\./m.exec(sections.get(code) ?? '')?.[1]
     expect(Number(line)).toBe(exitCodeOf(new MandateError(code, 'any', {})))
   })
 
@@ -73,7 +73,7 @@ describe('docs/reference/errors.md', () => {
 
 describe('the parser of this test', () => {
   it('finds sections, members and thrown errors', () => {
-    expect([...sectionsOf('# P\n## A\none\n## B\ntwo\n')]).toEqual([
+    expect([...sectionsOf('# P\n### A\none\n### B\ntwo\n')]).toEqual([
       ['A', 'one\n'],
       ['B', 'two\n'],
     ])
