@@ -2,7 +2,7 @@
 // millisecond for each file that it loads. The CommonJS copy is for loaders that cannot require() an ES module, such as
 // Jest's. Node.js itself follows `module-sync`, so `import` and `require()` share one copy.
 import { rmSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { dirname, isAbsolute, join } from 'node:path'
 import { build } from 'rolldown'
 import { copyDeclarations } from './declarations.mjs'
 import { entries } from './entries.mjs'
@@ -46,7 +46,7 @@ const stableNames = { warden: 'guard', 'warden-release': 'guard-release' }
 const common = {
   cwd: root,
   platform: 'node',
-  external: /^[^./]/,
+  external: (id) => !id.startsWith('.') && !isAbsolute(id),
   tsconfig: 'tsconfig.base.json',
   transform: { target: 'es2023' },
   checks: { bundlerTimings: false },
