@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
+import { fileURLToPath } from 'node:url'
 import { importsOf, publicDeclarations } from './declarations.mjs'
 import { entries } from './entries.mjs'
 
@@ -139,7 +140,7 @@ export function checkNoThirdParty(root, { consumer, installed }) {
     const paths = stdout
       .split('\n')
       .filter((line) => line.startsWith('file:'))
-      .map((url) => new URL(url).pathname)
+      .map((url) => fileURLToPath(url))
     if (status !== 0) problems.push(`import '${name}' fails: ${stderr.trim()}`)
     if (!paths.some((path) => path.startsWith(installed)))
       problems.push(`import '${name}' loaded nothing of ours`)

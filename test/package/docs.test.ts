@@ -2,7 +2,6 @@
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { deriveFigures } from '../support/lease-figures.ts'
 import { timingPresets } from '../../src/lease/timing.ts'
@@ -82,8 +81,8 @@ type Example = Record<string, () => Promise<void>>
 async function importExample(page: string, marker: string, edit = (text: string) => text): Promise<Example> {
   const found = snippetsOf(read(page)).filter(({ lines }) => lines.join('\n').includes(marker))
   expect(found).toHaveLength(1)
-  const library = pathToFileURL(join(root, 'src/index.ts')).pathname
-  const kit = pathToFileURL(join(root, 'src/testing/index.ts')).pathname
+  const library = join(root, 'src/index.ts')
+  const kit = join(root, 'src/testing/index.ts')
   const text = (found[0]?.lines ?? [])
     .join('\n')
     .replaceAll(`'mandate/testing'`, `'${kit}'`)
