@@ -1,6 +1,6 @@
 /**
- * These tests use the real kernel and virtual time. Several backends in one process compete just as separate
- * processes do.
+ * These tests use the Linux kernel and virtual time. Several backends in one process compete just as separate
+ * processes do. `local/portable.test.ts` tests what other systems use.
  */
 import {
   chmodSync,
@@ -32,27 +32,31 @@ const noLine = 'there is no network between a process and the kernel'
 const killed = 'test/integration/local.long.test.ts tests it with killed processes'
 const restart = 'the kernel restarts with all processes'
 
-playConformance(
-  {
-    name: 'local',
-    capabilities: localCapabilities,
-    absent: {
-      crash: killed,
-      restartArbiter: restart,
-      disconnect: noLine,
-      loseNextReply: noLine,
-      delayReplies: noLine,
-      evidence: noLine,
+const onLinux = describe.runIf(process.platform === 'linux')
+
+onLinux('on Linux', () => {
+  playConformance(
+    {
+      name: 'local',
+      capabilities: localCapabilities,
+      absent: {
+        crash: killed,
+        restartArbiter: restart,
+        disconnect: noLine,
+        loseNextReply: noLine,
+        delayReplies: noLine,
+        evidence: noLine,
+      },
+      leaseMs: 1000,
+      create: async () => world(),
     },
-    leaseMs: 1000,
-    create: async () => world(),
-  },
-  [
-    `no crash here: ${killed}`,
-    `no restartArbiter here: ${restart}`,
-    ...['disconnect', 'loseNextReply', 'delayReplies'].map((hook) => `no ${hook} here: ${noLine}`),
-  ],
-)
+    [
+      `no crash here: ${killed}`,
+      `no restartArbiter here: ${restart}`,
+      ...['disconnect', 'loseNextReply', 'delayReplies'].map((hook) => `no ${hook} here: ${noLine}`),
+    ],
+  )
+})
 
 function world(): ConformanceWorld {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))
@@ -85,7 +89,7 @@ function world(): ConformanceWorld {
   }
 }
 
-describe('local', () => {
+onLinux('local on Linux', () => {
   let folder: string
   beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))))
   afterEach(() => rmSync(folder, { recursive: true, force: true }))

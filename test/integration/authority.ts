@@ -5,7 +5,10 @@ import { join } from 'node:path'
 import type { TlsFiles } from '../../src/cluster/tcp/credentials.ts'
 
 const DAY_MS = 24 * 60 * 60 * 1000
-const KEY = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes']
+/** LibreSSL, the `openssl` of macOS, names the curve only on request. */
+const KEY = '-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -pkeyopt ec_param_enc:named_curve -nodes'.split(
+  ' ',
+)
 
 interface Issue {
   /** The organizational unit of the certificate. */
@@ -25,9 +28,10 @@ export class Authority {
     this.#folder = folder
     mkdirSync(folder)
     writeFileSync(join(folder, 'index'), '')
+    writeFileSync(join(folder, 'serial'), '01\n')
     writeFileSync(
       join(folder, 'conf'),
-      `[ca]\ndefault_ca = a\n[a]\ndatabase = ${folder}/index\nnew_certs_dir = ${folder}\nrand_serial = yes\n` +
+      `[ca]\ndefault_ca = a\n[a]\ndatabase = ${folder}/index\nnew_certs_dir = ${folder}\nserial = ${folder}/serial\n` +
         'default_md = sha256\nunique_subject = no\ncopy_extensions = copy\npolicy = p\n' +
         '[p]\ncommonName = supplied\norganizationalUnitName = optional\n',
     )

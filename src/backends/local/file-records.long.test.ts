@@ -2,8 +2,9 @@
 import { link, mkdtemp, readdir, rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { mortalClock } from '../../../test/integration/mortal-clock.ts'
+import { pretendPlatform } from '../../../test/support/platform.ts'
 import { createElection } from '../../election/election.ts'
 import { local } from '../local.ts'
 import { fileRecords } from './file-records.ts'
@@ -55,24 +56,25 @@ it('creates nothing on a read, and refuses a version from before the folder was 
   expect(await store.write('job', 'c', old, call)).toBeNull()
 })
 
-it.each(['darwin', 'win32'])('on %s, local() replaces a leader that resigns or dies', async (value) => {
-  const { platform } = process
-  Object.defineProperty(process, 'platform', { value })
-  onTestFinished(() => void Object.defineProperty(process, 'platform', { value: platform }))
-  const candidate = (clock = mortalClock()) =>
-    createElection({
-      name: 'jobs/billing',
-      backend: local({ folder: join(folder, 'long'.repeat(30)), leaseMs: 2000, clock }),
-    })
-  const clock = mortalClock()
-  const [a, b, c] = [candidate(), candidate(clock), candidate()]
-  const first = await a.campaign()
-  const waiting = b.campaign()
-  await first.resign()
-  const second = await waiting
-  clock.stop()
-  const third = await c.campaign()
-  expect(second.isValid()).toBe(false)
-  expect([first.token < second.token, second.token < third.token]).toEqual([true, true])
-  await Promise.all([a.close(), c.close()])
-})
+it.each(['darwin', 'win32'] as const)(
+  'on %s, local() replaces a leader that resigns or dies',
+  async (value) => {
+    pretendPlatform(value)
+    const candidate = (clock = mortalClock()) =>
+      createElection({
+        name: 'jobs/billing',
+        backend: local({ folder: join(folder, 'long'.repeat(30)), leaseMs: 2000, clock }),
+      })
+    const clock = mortalClock()
+    const [a, b, c] = [candidate(), candidate(clock), candidate()]
+    const first = await a.campaign()
+    const waiting = b.campaign()
+    await first.resign()
+    const second = await waiting
+    clock.stop()
+    const third = await c.campaign()
+    expect(second.isValid()).toBe(false)
+    expect([first.token < second.token, second.token < third.token]).toEqual([true, true])
+    await Promise.all([a.close(), c.close()])
+  },
+)

@@ -20,7 +20,7 @@ it.each([
       vi.unstubAllEnvs()
       rmSync(cwd, { recursive: true })
     })
-    const request = `req -x509 -newkey ed25519 -nodes -subj /CN=a -days ${days} -keyout key -out cert`
+    const request = `req -x509 -newkey rsa:2048 -nodes -subj /CN=a -days ${days} -keyout key -out cert`
     execFileSync('openssl', request.split(' '), { cwd, stdio: 'ignore' })
     const config = {
       'current-context': 'c',
