@@ -1,5 +1,6 @@
 /** `local:///run/billing?lease=10s`, and `{ type: local, url: … }`. */
 import { existsSync } from 'node:fs'
+import { normalize } from 'node:path'
 import { DatabaseUrl, isDecodable } from '../input/database-url.ts'
 import type { BackendKind } from './backend-kind.ts'
 import { misspeltKeys } from './database.ts'
@@ -38,7 +39,11 @@ export const localKind: BackendKind<LocalDescription> = {
   },
 }
 
-const folderOf = (url: string): string => decodeURIComponent(new URL(url).pathname)
+function folderOf(url: string): string {
+  const path = decodeURIComponent(new URL(url).pathname)
+  const hasDrive = process.platform === 'win32' && /^\/[a-z]:/i.test(path)
+  return hasDrive ? normalize(path.slice(1)) : path
+}
 
 function problemOf(url: string): string | undefined {
   if (url === '') return 'url is missing: write local:///run/billing'

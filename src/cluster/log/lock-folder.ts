@@ -20,6 +20,7 @@ import { connect, createServer, type Server } from 'node:net'
 import { platform } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
+import { refuseWindows } from '../../system/windows.ts'
 import { codeOf } from './error-code.ts'
 import { isBoundByUserOf } from './socket-holder.ts'
 
@@ -37,8 +38,16 @@ export interface FolderLock {
   release(): Promise<void>
 }
 
-/** Locks the directory against other processes on this machine, but not on others. @throws DATA_DIR_IN_USE */
+/**
+ * Locks the directory against other processes on this machine, but not on others.
+ * @throws DATA_DIR_IN_USE; UNSUPPORTED on Windows, where Node.js has no sockets in the file system
+ */
 export async function lockFolder(folder: string, system: NodeJS.Platform = platform()): Promise<FolderLock> {
+  refuseWindows(
+    'dataDir',
+    'a peer cannot lock its data directory on Windows',
+    'run it in WSL, or use local() or a store',
+  )
   const hasNames = system === 'linux'
   let weakness: Error | undefined
   const file = await lockFile(folder).catch((error: unknown) => {

@@ -3,6 +3,7 @@ import { open, type FileHandle } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { messageOf } from '../../errors.ts'
 import { isNotImplemented } from '../../errors/system-errors.ts'
+import { canFlushFolders } from '../windows.ts'
 
 /** Waits until the disk has the content of `file`. */
 export async function flush(file: FileHandle, how: 'sync' | 'datasync'): Promise<void> {
@@ -17,6 +18,7 @@ export async function flush(file: FileHandle, how: 'sync' | 'datasync'): Promise
 
 /** Makes new names in a folder durable, without blocking the event loop. */
 export async function flushFolder(path: string): Promise<void> {
+  if (!canFlushFolders()) return
   const folder = await open(path, 'r')
   try {
     await flush(folder, 'sync')

@@ -4,6 +4,7 @@
  */
 import { closeSync, existsSync, fsyncSync, mkdirSync, openSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
+import { canFlushFolders } from '../windows.ts'
 
 /** Returns those of the folder and its parents that are missing, topmost first. */
 export function missingFolders(folder: string): string[] {
@@ -30,6 +31,7 @@ export function makeFolders(folder: string, mode = 0o777): readonly string[] {
 
 /** A new name in a folder is durable only after an fsync of the folder. */
 export function syncFolder(folder: string): void {
+  if (!canFlushFolders()) return
   const fd = openSync(folder, 'r')
   try {
     fsyncSync(fd)

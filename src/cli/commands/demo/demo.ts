@@ -2,9 +2,9 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { resolve } from 'node:path'
 import type { Exclusivity } from '../../../contract/backend.ts'
-import { MandateError } from '../../../errors.ts'
 import { resolveTiming } from '../../../lease/timing.ts'
 import { processExists } from '../../../system/process-exists.ts'
+import { refuseWindows } from '../../../system/windows.ts'
 import { version } from '../../../version.ts'
 import { paletteFor } from '../../terminal/colour.ts'
 import type { CommandContext } from '../../config/command.ts'
@@ -18,7 +18,15 @@ import { EventLog } from './events.ts'
 import { Interrupted, interruption } from '../../terminal/interruption.ts'
 import { LiveDemo } from './live/live.ts'
 import { canGoLive } from './live/screen.ts'
-import { ledgerLine, nextCommands, promises, stepLine, takeoversOf, takeoverTable } from './report.ts'
+import {
+  ledgerLine,
+  nextCommands,
+  ownCommand,
+  promises,
+  stepLine,
+  takeoversOf,
+  takeoverTable,
+} from './report.ts'
 import type { Takeover } from './report.ts'
 import { brokenPromises } from './result.ts'
 import type { DemoResult } from './result.ts'
@@ -36,10 +44,12 @@ export interface DemoOptions {
 export async function demo(context: CommandContext): Promise<number> {
   const { exclusivity, timing, peers, raw = '' } = settingsOf(demoSettings, context)
   const options: DemoOptions = { exclusivity, timing, peers: peers === '3' ? 3 : 5, json: wantsJson(context) }
-  if (process.platform === 'win32') {
-    const message = 'The demo stops and resumes processes, which Windows cannot; the library works there.'
-    throw new MandateError('UNSUPPORTED', message, { feature: 'demo' })
-  }
+  const script = process.argv[1] ?? 'mandate'
+  refuseWindows(
+    'demo',
+    'The demo pauses processes, which Windows cannot',
+    `try the same faults in your browser with \`${ownCommand(script, context.cwd)} playground\`, or use WSL`,
+  )
   const stop = interruption()
   const log = new EventLog(raw === '' ? undefined : resolve(context.cwd, raw), stop.signal)
   try {

@@ -76,7 +76,7 @@ export function ledgerLine({ lines, duplicates, gaps, refused }: LedgerCount): s
  * Suggests commands to try next. `script` is the file that Node.js runs, either in a clone or as the installed command.
  */
 export function nextCommands(script: string, cwd: string): string {
-  const mandate = basename(script).endsWith('.js') ? `node ${relative(cwd, script)}` : 'mandate'
+  const mandate = ownCommand(script, cwd)
   const backend = 'raft://a@127.0.0.1:7401'
   return [
     'Next: run a command under an election, and ask in a second terminal who leads:',
@@ -90,3 +90,7 @@ export function nextCommands(script: string, cwd: string): string {
     `  ${mandate} demo --exclusivity token`,
   ].join('\n')
 }
+
+/** What the user types to start the CLI, which is not on the PATH in a clone. */
+export const ownCommand = (script: string, cwd: string): string =>
+  basename(script).endsWith('.js') ? `node ${relative(cwd, script)}` : 'mandate'

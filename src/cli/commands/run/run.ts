@@ -2,6 +2,7 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import { createElection } from '../../../index.ts'
+import { refuseWindows } from '../../../system/windows.ts'
 import { closingMs, isEmbedded } from '../../../url/description.ts'
 import { leaseTimes } from '../../../url/kinds.ts'
 import type { CommandContext } from '../../config/command.ts'
@@ -48,6 +49,7 @@ const firstProcessWarning =
 export async function run(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
   checkElectionName(name)
+  refuseWindows('mandate run', '`mandate run` cannot stop its command on Windows, so two could run at once')
   const resolved = await resolveConfig(context)
   const { id = '', logFormat: format, logLevel: level, quiet } = valuesOf(resolved)
   const log = new RunLog({ election: name, id, format, level, quiet, env: process.env })
