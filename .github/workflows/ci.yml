@@ -1,4 +1,4 @@
-# Each job runs one step of `npm run check`, which scripts/check/steps.mjs defines.
+# Each job on Linux runs one step of `npm run check`, which scripts/check/steps.mjs defines.
 name: ci
 on:
   push:
@@ -48,3 +48,28 @@ jobs:
       - uses: ./.github/actions/check
         with:
           step: ${{ matrix.step }}
+
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '22'
+      - run: npm ci
+      - run: npm test
+      - run: node scripts/smoke.mjs
+      - run: npm start # Without a terminal, the demo follows a script and checks its guarantees.
+
+  # The tests need Unix, so this job builds the package and uses it, beginning with the README's program.
+  windows:
+    runs-on: windows-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with:
+          node-version: '22'
+      - run: npm ci
+      - run: node scripts/smoke.mjs

@@ -94,7 +94,11 @@ export const pushSteps = [
   },
   {
     name: 'package',
-    commands: [node('scripts/verify.mjs', 'package'), node('scripts/matrix.mjs', 'the tools', 'nodenext')],
+    commands: [
+      node('scripts/verify.mjs', 'package'),
+      node('scripts/matrix.mjs', 'the tools', 'nodenext'),
+      node('scripts/smoke.mjs'),
+    ],
   },
 ]
 

@@ -5,7 +5,7 @@ import { parse } from 'yaml'
 import { nightlySteps, pushSteps, root, testFiles } from '../../scripts/check/steps.mjs'
 
 interface Workflow {
-  readonly jobs: Record<string, { readonly strategy: { readonly matrix: { readonly step: string[] } } }>
+  readonly jobs: Record<string, { readonly strategy?: { readonly matrix: { readonly step: string[] } } }>
 }
 
 const steps = [...pushSteps, ...nightlySteps]
@@ -24,6 +24,6 @@ it.each([
   ['nightly.yml', nightlySteps],
 ])('%s runs exactly its steps', (file, own) => {
   const { jobs } = parse(readFileSync(join(root, '.github/workflows', file), 'utf8')) as Workflow
-  const named = Object.values(jobs).flatMap(({ strategy }) => strategy.matrix.step)
+  const named = Object.values(jobs).flatMap(({ strategy }) => strategy?.matrix.step ?? [])
   expect(named.toSorted()).toEqual(own.map(({ name }) => name).toSorted())
 })
