@@ -5,6 +5,7 @@ import type {
   Session,
   SessionShare,
 } from '../contract/backend.ts'
+import { isFailureElection } from '../contract/failure-names.ts'
 import { Entry, type Outcome } from './candidacy.ts'
 import type { CandidateState, StateTracker } from './candidate-state.ts'
 import type { RetryRule } from './retry-rule.ts'
@@ -148,7 +149,7 @@ async function campaignOnce(
 ): Promise<HeldLeadershipBase | undefined> {
   const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
-  publish('mandate:campaign', () => ({ election: name, candidateId }))
+  if (!isFailureElection(name)) publish('mandate:campaign', () => ({ election: name, candidateId }))
   attempt?.entered(share.session)
   const entry = new Entry(settings, share.session, {
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),

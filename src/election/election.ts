@@ -1,5 +1,5 @@
 import { oddName } from '../input/suspicious-names.ts'
-import { linkSignals, settledOrAborted } from '../waiting/abort.ts'
+import { linkSignals, onAbort, settledOrAborted } from '../waiting/abort.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import type { Cancellable, Guarantee, SessionShare } from '../contract/backend.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
@@ -18,7 +18,7 @@ import type { CampaignContext, CampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
-import type { LeadOptions, Work } from './lead.ts'
+import type { LeadOptions, Work, WorkListener } from './lead.ts'
 import { currentState, statesOf } from './observe.ts'
 import type { ElectionState, StateSource } from './observe.ts'
 import { checkCallback, checkKeys, lenientSignalOf, electionSettings, signalOf } from './options.ts'
@@ -35,13 +35,20 @@ const DUPLICATE_TRIES = 3
 /** Returns a promise for the next turn of the event loop if the caller has to yield, and otherwise undefined. */
 type OverdueTurn = () => Promise<void> | undefined
 
-/** Implements `createElection` of `index.ts`. Without `drain`, the candidate ignores `mandate drain`. */
+/** Creates the listener for one call of `lead()` or `start()`. */
+type ListenerOf = (settings: ElectionSettings) => WorkListener
+
+/**
+ * Implements `createElection` of `index.ts`. Without `drain`, the candidate ignores `mandate drain`. Without
+ * `listenerOf`, as in the elections of a spread, it does not report failing work to other processes.
+ */
 export function createElection<G extends Guarantee = 'linearizable'>(
   options: ElectionOptions<G>,
   drain?: Drain,
   overdueTurn: OverdueTurn = () => undefined,
+  listenerOf?: ListenerOf,
 ): Election<G> {
-  return new CandidateElection<G>(electionSettings(options), drain, overdueTurn)
+  return new CandidateElection<G>(electionSettings(options), drain, overdueTurn, listenerOf)
 }
 
 /** `G` is the guarantee that the backend declares, hence the casts. */
@@ -55,6 +62,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   entry: Entry | undefined
   readonly #closed = new AbortController()
   readonly #overdueTurn: OverdueTurn
+  readonly #listenerOf: ListenerOf | undefined
   /** The newest `lead()` or `campaign()`. */
   #running: Promise<unknown> = Promise.resolve()
   readonly #shares: BackendShares
@@ -63,11 +71,17 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   #campaigning = false
   #closing: Promise<void> | undefined
 
-  constructor(settings: ElectionSettings, drain: Drain | undefined, overdueTurn: OverdueTurn) {
+  constructor(
+    settings: ElectionSettings,
+    drain: Drain | undefined,
+    overdueTurn: OverdueTurn,
+    listenerOf: ListenerOf | undefined,
+  ) {
     // Every call of `current()` adds a listener, and a server may make one call per request.
     allowManyListeners(this.#closed.signal)
     this.settings = settings
     this.#overdueTurn = overdueTurn
+    this.#listenerOf = listenerOf
     this.name = settings.name
     const { health, backend, leaseMs } = settings
     this.health =
@@ -221,9 +235,17 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     const decide: LeadOptions['onError'] =
       onError && ((error, attempt) => onError((workError = error), attempt))
     try {
-      return await this.#alone(signal, (stop) =>
-        leadUntilDone(this, { work, onError: decide, drainMs, stop }),
-      )
+      return await this.#alone(signal, async (stop) => {
+        const listener = this.#listenerOf?.(this.settings)
+        // It closes while the work drains, so that a shutdown during an outage does not wait for two releases in turn.
+        const unlisten = onAbort(stop, () => void listener?.close())
+        try {
+          return await leadUntilDone(this, { work, onError: decide, drainMs, stop, listener })
+        } finally {
+          unlisten()
+          await listener?.close()
+        }
+      })
     } catch (error) {
       this.tracker.failed(error === workError ? 'work' : 'backend', error)
       throw error

@@ -17,8 +17,8 @@ const RETRY_MAX_MS = 30_000
 /** The longest delay while the store is unreachable. After an outage, there may be no leader for this long. */
 const RECONNECT_MAX_MS = 4000
 
-/** A repeated error is reported again only if the work has run for this long in between. */
-const SOUND_MS = 60_000
+/** Work that has run for this long has recovered, so its next error is news even if it is the same. */
+export const SOUND_MS = 60_000
 
 /** The longest delay that a timer supports. */
 const DRAIN_MAX_MS = 2 ** 31 - 1
@@ -47,8 +47,21 @@ export interface LeadOptions {
   readonly drainMs?: number | undefined
 }
 
+/** Hears how each run of the work ends. */
+export interface WorkListener {
+  started(): void
+  /** The work has given up the leadership by itself, without an error. */
+  succeeded(): void
+  /** The leadership was lost or taken away, which says nothing about the work. */
+  interrupted(): void
+  failed(error: unknown): void
+  /** Idempotent. Never rejects. */
+  close(): Promise<void>
+}
+
 export interface LeadPlan<T> extends WorkPlan<T> {
   readonly onError: LeadOptions['onError']
+  readonly listener: WorkListener | undefined
 }
 
 /** @throws INVALID_OPTIONS */
@@ -93,7 +106,11 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
     }
     unreachable = 0
     const startedAtMs = env.clock.monotonicMs()
+    plan.listener?.started()
     const result = await leadOnce(leadership, plan, env)
+    if (result.is === 'error' || result.is === 'overran') plan.listener?.failed(result.error)
+    else if (result.is === 'resigned' && !leadership.wasAskedToResign) plan.listener?.succeeded()
+    else plan.listener?.interrupted()
     if (env.clock.monotonicMs() - startedAtMs >= SOUND_MS) reported = undefined
     switch (result.is) {
       case 'value':

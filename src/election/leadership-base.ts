@@ -1,4 +1,5 @@
 import { checkCandidateId } from '../contract/backend.ts'
+import { isFailureElection } from '../contract/failure-names.ts'
 import { releaseOf } from '../contract/spread-names.ts'
 import { signalIn } from '../waiting/call-signal.ts'
 import type {
@@ -101,7 +102,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   #working: Promise<unknown> | undefined
   readonly [notice] = new LossNotice()
   #isHeld = true
-  /** Whether the campaign has resolved with this leadership. If not, its end is not published either. */
+  /** Whether the win was published. If not, the end is not published either. */
   #isElected = false
   #reason: LossReason | undefined
   /** Whether the store ended the leadership, so that there is nothing to release. */
@@ -143,6 +144,11 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   /** Whether the event loop was blocked when the lease expired. */
   get wasStalled(): boolean {
     return this.#win.deadline.wasStalled
+  }
+
+  /** Whether an operator or a drain has requested a handover. */
+  get wasAskedToResign(): boolean {
+    return this.#request !== undefined
   }
 
   /** Tells whether the work has learned of the loss. */
@@ -305,11 +311,13 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   /** Called when the campaign resolves with this leadership. */
   elected(): void {
+    if (isFailureElection(this.electionName)) return
     this.#isElected = true
     publish('mandate:elected', () => ({ ...this.#about(), tokenScope: this.#win.tokenScope }))
   }
 
   renewed(): void {
+    if (isFailureElection(this.electionName)) return
     publish('mandate:renewed', () => ({ ...this.#about(), remainingMs: this.remainingMs() }))
   }
 

@@ -5,7 +5,7 @@ rules:
   - { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create'] }
   - apiGroups: ['coordination.k8s.io']
     resources: ['leases']
-    resourceNames: ['billing']
+    resourceNames: ['billing', 'billing.failure-report']
     verbs: ['get', 'update', 'watch']
   - { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }
   - { apiGroups: [''], resources: ['events'], verbs: ['create'] }

@@ -10,6 +10,7 @@ import type {
   SessionTicket,
 } from '../../contract/backend.ts'
 import { fieldsOf } from '../../clients/foreign-data.ts'
+import { isFailureElection } from '../../contract/failure-names.ts'
 import { memoIn } from '../../contract/memo.ts'
 import type { VersionedValue } from '../../contract/memo.ts'
 import { damagedAuthority } from '../../runtime/option-warnings.ts'
@@ -172,6 +173,7 @@ export class KubernetesDriver implements StoreDriver {
         const other = elections.get(lease) ?? election
         if (other !== election) throw twoElections(lease, other, election)
         elections.set(lease, election)
+        if (isFailureElection(election)) return session.acquire(claim)
         announcements?.expect()
         const token = await session.acquire(claim)
         announcements?.lead(
@@ -231,7 +233,11 @@ export class KubernetesDriver implements StoreDriver {
   }
 
   #leaseOf(election: string): string {
-    return this.#options.lease ?? election
+    const { lease } = this.#options
+    if (lease === undefined) return election
+    if (!isFailureElection(election)) return lease
+    const reason = 'needs a Lease of its own, but the option `lease` allows only one'
+    throw new MandateError('INVALID_NAME', `election '${election}' ${reason}`, { name: election, reason })
   }
 
   #connected(): Connection {

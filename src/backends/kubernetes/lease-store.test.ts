@@ -208,12 +208,12 @@ describe('a write', () => {
     expect(await store.write('billing', ourRecord, '5', call)).toMatchObject({ is: 'unknown' })
   })
 
-  it('that is forbidden names the Role that would allow it', async () => {
+  it('that is forbidden names the change to the Role that would allow it', async () => {
     const message =
       'leases.coordination.k8s.io "billing" is forbidden: User "jane" cannot get resource "leases" in API group "coordination.k8s.io"'
     const { store } = await scripted((_, response) => json(response, 403, { message }))
     await expect(store.read('billing', call)).rejects.toThrow(
-      /kind: Role[^]*namespace: jobs[^]*resourceNames: \['billing'\]/,
+      /lease jobs\/billing.*Add 'billing' to resourceNames in the Role that is bound to this user/,
     )
   })
 })
@@ -277,7 +277,7 @@ it.each([
   const { store } = await scripted((_, response) => json(response, 403, { message }))
   const error: unknown = await store.read('billing', call).catch((refused: unknown) => refused)
   expect(error).toMatchObject({ code: 'FORBIDDEN', message: expect.stringContaining(message) })
-  expect(String(error)).not.toContain('kind: Role')
+  expect(String(error)).not.toContain('resourceNames')
 })
 
 describe('Retry-After', () => {

@@ -165,7 +165,7 @@ describe('the label of the pod', () => {
     }
     expect(values()).toEqual(['leader', 'leader', 'leader'])
     expect(failures).toHaveLength(1)
-    expect(String(failures[0]?.error)).toContain("resources: ['pods/status'], verbs: ['patch']")
+    expect(String(failures[0]?.error)).toContain('Allow patch on pods/status')
   })
 
   it('is rewritten while the process leads, because another process may remove it', async () => {

@@ -15,7 +15,6 @@ import type { ApiClient } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { Label } from './leader-label.ts'
 import { lacksRight } from './refusals.ts'
-import { labelRoleFor } from './role.ts'
 
 export interface PodLabelOptions {
   /** A separate client, so that a request that hangs here cannot take down a renewal's connection. */
@@ -220,7 +219,9 @@ export class PodLabel {
     const { namespace } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {
-      403: lacksRight(why) ? `\nThis Role allows it:\n${labelRoleFor(namespace)}` : '',
+      403: lacksRight(why)
+        ? `. Allow patch on pods/status in a Role of the namespace '${namespace}' that is bound to this user`
+        : '',
       404: this.#hasWorked
         ? ''
         : '. Set POD_NAME and POD_NAMESPACE through the downward API, or the option `pod`',

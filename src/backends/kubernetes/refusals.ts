@@ -2,7 +2,6 @@
 import { isMandateError, MandateError } from '../../errors.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { LockFormat } from './lock-format.ts'
-import { roleFor } from './role.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface Target {
@@ -31,6 +30,11 @@ function kindOfForbidden({ message }: ApiFailure): FailureKind {
     : 'election-permissions'
 }
 
+/** A new Role would be bound to nobody, so the advice is to change the one that is in use. */
+function roleAdvice({ lease }: Target): string {
+  return `Add '${lease}' to resourceNames in the Role that is bound to this user. The Role needs get, update and watch for that name, and create without a name; \`mandate manifests\` prints one with its RoleBinding`
+}
+
 const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   400: invalid,
   401: ({ server, what, error }) => {
@@ -39,7 +43,7 @@ const refusals: Readonly<Record<number, (refused: Refused) => MandateError>> = {
   },
   403: ({ error, ...target }) => {
     const { server, what } = target
-    const hint = lacksRight(error.message) ? `\nThis Role allows it:\n${roleFor(target)}` : ''
+    const hint = lacksRight(error.message) ? `. ${roleAdvice(target)}` : ''
     const message = `${server} forbids the request (${what}): ${error.message}${hint}`
     return new MandateError(
       'FORBIDDEN',

@@ -46,14 +46,3 @@ export function roleFor(target: RoleTarget): string {
 
 /** The status subresource accepts labels but no spec, so this permission cannot change an image or a command. */
 const labelRule = "  - { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] }"
-
-/** Returns a separate Role for labelling, for pods that are not in the Lease's namespace. */
-export function labelRoleFor(namespace: string): string {
-  return [
-    'apiVersion: rbac.authorization.k8s.io/v1',
-    'kind: Role',
-    `metadata: { name: leader-label, namespace: ${yamlName(namespace)} }`,
-    'rules:',
-    labelRule,
-  ].join('\n')
-}

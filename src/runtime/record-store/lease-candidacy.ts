@@ -15,6 +15,7 @@ import type {
 import { newCandidacy, stepLease } from '../../lease/machine.ts'
 import { isOwn, type VersionValue } from '../../lease/record.ts'
 import { signOfLife } from '../../lease/sign-of-life.ts'
+import { isFailureElection } from '../../contract/failure-names.ts'
 import { publish } from '../../observability/channels.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
@@ -146,7 +147,11 @@ export class LeaseCandidacy<V extends VersionValue> {
     const { env, settings } = this.#host
     switch (effect.type) {
       case 'read':
-        if (this.#state.phase.is === 'leading' && this.#state.phase.uncertain)
+        if (
+          this.#state.phase.is === 'leading' &&
+          this.#state.phase.uncertain &&
+          !isFailureElection(settings.election)
+        )
           publish('mandate:slow-renewal', () => ({ election: settings.election, candidateId: settings.id }))
         return this.#look(effect)
       case 'write':

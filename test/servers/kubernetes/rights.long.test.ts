@@ -7,6 +7,7 @@ import type { BackgroundFailure } from '../../../src/contract/backend.ts'
 import { kubernetes, type KubernetesOptions } from '../../../src/backends/kubernetes.ts'
 import { lockFormats, type LockKind } from '../../../src/backends/kubernetes/lock-format.ts'
 import { roleFor } from '../../../src/backends/kubernetes/role.ts'
+import { readFailureReport } from '../../../src/election/failure-report.ts'
 import { createElection, isMandateError } from '../../../src/index.ts'
 import { createJobs, type Jobs } from '../../../src/jobs/index.ts'
 import { Stage } from '../../cli/processes.ts'
@@ -34,7 +35,7 @@ function candidate(id: string, kubeconfig: string, options: KubernetesOptions = 
   })
   const election = createElection({ name: 'billing', backend, candidate: { id } })
   onTestFinished(() => election.close())
-  return { election, failures }
+  return { election, backend, failures }
 }
 
 const rbac = (namespace: string, kind: string): string =>
@@ -143,12 +144,12 @@ describe('the Role that we print', () => {
     })
   })
 
-  it('is printed in the error for missing rights, with the right names', async () => {
+  it('is named in the error for missing rights, with the Lease to add', async () => {
     const namespace = await freshNamespace()
     const { election } = candidate('a', server.kubeconfig('stranger', server.url, namespace))
     const error: unknown = await election.campaign().catch((refused: unknown) => refused)
     expect(isMandateError(error, 'FORBIDDEN')).toBe(true)
-    expect(String(error)).toContain(roleFor({ namespace, lease: 'billing' }))
+    expect(String(error)).toContain("Add 'billing' to resourceNames in the Role")
   })
 
   it('without the verb watch causes one report, and the candidate reads in intervals', async () => {
@@ -166,8 +167,58 @@ describe('the Role that we print', () => {
   })
 })
 
+describe('work that keeps failing', () => {
+  /** Resolves when the work has failed four times and then runs. */
+  async function failing(namespace: string, options: KubernetesOptions) {
+    const { election, backend, failures } = candidate(
+      'a',
+      server.kubeconfig('worker', server.url, namespace),
+      options,
+    )
+    let starts = 0
+    void election.lead(({ lost }) => (++starts > 4 ? lost : Promise.reject(new Error('no table'))), {
+      onError: () => 'retry',
+    })
+    await eventually('the fifth start', () => starts > 4 || undefined)
+    return {
+      election,
+      failures,
+      read: () => readFailureReport(backend, 'billing', AbortSignal.timeout(30_000)),
+    }
+  }
+
+  it('is reported under the Role of `manifests`, in a Lease that gets no events', async () => {
+    const namespace = await freshNamespace()
+    const role = parse(
+      roleFor({ namespace, lease: 'billing', otherLeases: ['billing.failure-report'], events: true }),
+    )
+    await server.call('POST', rbac(namespace, 'roles'), role)
+    await bind(namespace)
+    await permitted(namespace)
+    const { read, failures } = await failing(namespace, { events: true })
+    await expect.poll(read).toMatchObject({ report: { replica: 'a', error: 'no table' } })
+    const events = JSON.stringify((await server.call('GET', `/api/v1/namespaces/${namespace}/events`)).body)
+    expect(events).toContain('became leader')
+    expect(events).not.toContain('failure-report')
+    expect(failures).toEqual([])
+  })
+
+  it.each([
+    ['a Role of 0.4.0', {}],
+    ['the option lease', { lease: 'billing' }],
+  ])('leads and is read as before with %s', async (_, options) => {
+    const namespace = await freshNamespace()
+    await grant(namespace)
+    await permitted(namespace)
+    const { election, read, failures } = await failing(namespace, options)
+    expect(await read()).toBeUndefined()
+    expect(election.isLeader).toBe(true)
+    expect(failures).toEqual([])
+  })
+})
+
 describe('rights that are withdrawn from a leader', () => {
-  it('end its leadership at its deadline, before another candidate leads, with an error that shows the Role', async () => {
+  it('end its leadership at its deadline, before another candidate leads, with an error that names the Role', async () => {
     const namespace = await freshNamespace()
     await grant(namespace)
     await permitted(namespace)

@@ -1,5 +1,6 @@
 /** The objects that an election needs on Kubernetes, one file each. */
 import { roleFor, yamlName } from '../../../backends/kubernetes/role.ts'
+import { failureElectionName } from '../../../contract/failure-names.ts'
 import { controlsElection, jobElection, listElection } from '../../../jobs/names.ts'
 import { deployment } from './deployment.ts'
 import type { ManifestPlan } from './plan.ts'
@@ -40,7 +41,7 @@ metadata: { name: ${name}-election, namespace: ${yamlName(namespace)} }
 function role({ name, namespace, service, events, jobs }: ManifestPlan): string {
   const otherLeases =
     jobs.length === 0
-      ? []
+      ? [failureElectionName(name)]
       : [listElection(name), controlsElection(name), ...jobs.map((job) => jobElection(name, job))]
   return roleFor({ namespace, lease: name, otherLeases, leaderLabel: service, events })
 }

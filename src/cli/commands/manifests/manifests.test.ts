@@ -41,7 +41,9 @@ describe('the objects', () => {
     })
     expect(all.map(({ kind }) => kind)).toEqual(['ServiceAccount', 'Role', 'RoleBinding', 'Deployment'])
     for (const { metadata } of all) expect(metadata).toMatchObject({ namespace: 'jobs' })
-    expect(all[1]).toMatchObject({ rules: [{ verbs: ['create'] }, { resourceNames: ['billing'] }] })
+    expect(all[1]).toMatchObject({
+      rules: [{ verbs: ['create'] }, { resourceNames: ['billing', 'billing.failure-report'] }],
+    })
     expect(all[2]).toMatchObject({
       roleRef: { name: 'billing-election' },
       subjects: [{ kind: 'ServiceAccount', name: 'billing-election', namespace: 'jobs' }],

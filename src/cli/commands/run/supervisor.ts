@@ -4,6 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee, HandoverRequest, LossReason } from '../../../contract/backend.ts'
+import { FailureReporter } from '../../../election/failure-reporter.ts'
 import type { HealthWatch } from '../../../election/health.ts'
 import type { Election } from '../../../index.ts'
 import { machineDrain } from '../../../system/drain-folder.ts'
@@ -68,6 +69,7 @@ export class Supervisor {
   readonly #stopOrFailure: AbortSignal
   #stopSignal: NodeJS.Signals = 'SIGTERM'
   readonly #short = new ShortLeaderships()
+  readonly #failures: FailureReporter
   #warden: WardenLink
   #wardensLost = 0
   #commandRun: CommandRun | undefined
@@ -86,6 +88,15 @@ export class Supervisor {
   constructor(plan: RunPlan, parts: RunParts) {
     this.#plan = plan
     this.#parts = parts
+    this.#failures = new FailureReporter({
+      name: plan.election,
+      backend: parts.backend,
+      exclusivity: plan.exclusivity === 'none' ? 'time' : plan.exclusivity,
+      leaseMs: plan.leaseMs,
+      candidateId: plan.id,
+      releaseOnExit: false,
+      advise: (advice) => parts.log.warn('restart', advice),
+    })
     this.#warden = parts.warden
     this.#stopOrFailure = AbortSignal.any(
       [this.stopping, parts.peerFailed, parts.once?.givenUp].filter((signal) => signal !== undefined),
@@ -122,7 +133,8 @@ export class Supervisor {
     } finally {
       this.#stop.abort()
       endChecks?.()
-      await this.#within(Math.max(0, RESIGN_MAX_MS - this.#resignMs), election.close())
+      const closing = Promise.all([election.close(), this.#failures.close()])
+      await this.#within(Math.max(0, RESIGN_MAX_MS - this.#resignMs), closing)
       await this.#warden.end()
     }
   }
@@ -224,9 +236,19 @@ export class Supervisor {
     const pause = new RestartPause()
     for (;;) {
       const startedAtMs = performance.now()
+      this.#failures.started()
       const end = await this.#runCommand(leadership)
-      if (end.is !== 'ended' || !end.byItself || this.#stop.signal.aborted) return end
-      if (!startsAgain(this.#plan.restart, end.exitCode)) return end
+      const restarts =
+        end.is === 'ended' &&
+        end.byItself &&
+        !this.#stop.signal.aborted &&
+        startsAgain(this.#plan.restart, end.exitCode)
+      if (!restarts) {
+        this.#failures.interrupted()
+        return end
+      }
+      if (end.exitCode === 0) this.#failures.succeeded()
+      else this.#failures.failed(end.why)
       const pauseMs = pause.after(performance.now() - startedAtMs)
       this.#parts.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
       if (pause.hasJustPeaked && end.exitCode !== 0)
