@@ -51,7 +51,7 @@ export async function readFailureReport(
 ): Promise<{ readonly report: FailureReport; readonly leader: LeaderOf<Guarantee> } | undefined> {
   try {
     const side = createElection({ name: failureElectionName(election), backend, logger: false })
-    const state = await side.current({ signal }).finally(side.close)
+    const state = await side.current({ signal }).finally(() => side.close())
     if (state.type !== 'led') return undefined
     const report = failureReportOf(state.leader)
     return report && { report, leader: state.leader }
