@@ -1,5 +1,5 @@
 /**
- * Runs the suite with the driver from `docs/reference/custom-backend.md`, and with one that manages its own sessions.
+ * Runs the suite with the driver from `examples/custom-backend/`, and with one that manages its own sessions.
  */
 import { expect, it } from 'vitest'
 import type { Backend } from '../contract/backend.ts'
@@ -7,7 +7,7 @@ import { defineBackend } from '../runtime/define-backend.ts'
 import { defineStore } from '../runtime/define-store.ts'
 import type { StoreDriver } from '../runtime/session/store-driver.ts'
 import { storeDriver as olderDriver } from '../../test/conformance/backend-driver.ts'
-import { documentedExample } from '../../test/conformance/documented-example.ts'
+import { exampleFile } from '../../test/conformance/documented-example.ts'
 import { playConformance } from '../../test/conformance/play.ts'
 import { createElection } from '../election/election.ts'
 import { MandateError } from '../errors.ts'
@@ -22,7 +22,7 @@ interface Documented {
   storeDriver(store: StoreClient): StoreDriver
 }
 
-const { storeDriver, capabilities } = await documentedExample<Documented>('reference/custom-backend')
+const { storeDriver, capabilities } = await exampleFile<Documented>('custom-backend/driver.ts')
 const skip = [
   'with a memo, a tick of a job runs once, and its record outlives the replicas',
   'with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried',
@@ -35,7 +35,7 @@ const skipped = [
 
 playConformance(
   {
-    ...storeConformance('the backend of docs/reference/custom-backend.md', capabilities, (store, options) =>
+    ...storeConformance('the example driver', capabilities, (store, options) =>
       defineStore(() => storeDriver(store), options),
     ),
     skip,

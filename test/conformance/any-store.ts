@@ -2,7 +2,7 @@
 import type { DynamoDBClient } from '@aws-sdk/client-dynamodb'
 import type { S3Client } from '@aws-sdk/client-s3'
 import type { Backend, RecordStoreOptions } from '../../src/index.ts'
-import { documentedExample } from './documented-example.ts'
+import { documentedExample, exampleFile } from './documented-example.ts'
 
 interface Examples {
   dynamo(client: DynamoDBClient, table: string, options: RecordStoreOptions): Backend
@@ -10,7 +10,7 @@ interface Examples {
 }
 
 export const { dynamo } = await documentedExample<Examples>('backends/any-store', '## DynamoDB')
-export const { s3 } = await documentedExample<Examples>('backends/any-store', '## S3')
+export const { s3 } = await exampleFile<Examples>('custom-backend/s3.ts')
 
 /** The cases that do not apply, because a record shows the leader but no waiting candidates. */
 export const skip = [

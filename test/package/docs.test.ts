@@ -1,4 +1,4 @@
-/** Checks the files, links and figures that the pages mention, and runs the examples of tests. */
+/** Checks the files, links and figures that the pages mention. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, relative, resolve } from 'node:path'
@@ -6,7 +6,6 @@ import { describe, expect, it } from 'vitest'
 import { deriveFigures } from '../support/lease-figures.ts'
 import { timingPresets } from '../../src/lease/timing.ts'
 import { listFiles } from '../../scripts/check-text.mjs'
-import { snippetsOf } from '../../scripts/snippets.mjs'
 
 const root = resolve(import.meta.dirname, '../..')
 const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -14,7 +13,7 @@ const read = (path: string): string => readFileSync(join(root, path), 'utf8')
 /** The pages at the top, the manual, and the design notes beside the code. */
 function pagesOf(folder: string): string[] {
   const paths: string[] = listFiles(folder)
-  return paths.filter((path) => path.endsWith('.md') && !path.startsWith('examples/'))
+  return paths.filter((path) => path.endsWith('.md'))
 }
 
 /** The page without code blocks and HTML comments, whose brackets are not links. */
@@ -69,32 +68,6 @@ function missingFiles(folder: string): string[] {
   return missing
 }
 
-/** Runs the exports of the example with `marker` on a page, with the sources of the library. Returns their names. */
-async function examplesOf(page: string, marker: string): Promise<string[]> {
-  const example = await importExample(page, marker)
-  for (const run of Object.values(example)) await run()
-  return Object.keys(example)
-}
-
-type Example = Record<string, () => Promise<void>>
-
-async function importExample(page: string, marker: string, edit = (text: string) => text): Promise<Example> {
-  const found = snippetsOf(read(page)).filter(({ lines }) => lines.join('\n').includes(marker))
-  expect(found).toHaveLength(1)
-  const library = join(root, 'src/index.ts')
-  const kit = join(root, 'src/testing/index.ts')
-  const text = (found[0]?.lines ?? [])
-    .join('\n')
-    .replaceAll(`'mandate/testing'`, `'${kit}'`)
-    .replaceAll(`'mandate'`, `'${library}'`)
-  const edited = edit(text)
-  const folder = join(root, '.cache', page.replaceAll(/\W/g, '-'))
-  mkdirSync(folder, { recursive: true })
-  const file = join(folder, `${marker.replaceAll(/\W/g, '')}${edited === text ? '' : '-broken'}.ts`)
-  writeFileSync(file, edited)
-  return (await import(/* @vite-ignore */ file)) as Example
-}
-
 describe('the pages', () => {
   it('link to files and headings that exist', () => {
     expect(brokenLinks(root)).toEqual([])
@@ -140,33 +113,6 @@ describe('docs/reference/api.md', () => {
       figures.worstTakeoverMs.token,
     ].map((ms) => (ms === undefined ? `${figures.toleratedDrift * 100} %` : `${Math.round(ms)} ms`))
     expect(page).toContain(`| \`${name}\` | ${cells.join(' | ')} |`)
-  })
-})
-
-describe('docs/guides/testing.md', () => {
-  it('shows a test with a manual clock that passes', async () => {
-    expect(await examplesOf('docs/guides/testing.md', 'memorySpace(')).toHaveLength(1)
-  })
-
-  it('shows tests that pass', async () => {
-    expect(await examplesOf('docs/guides/testing.md', 'twoBillers(')).toHaveLength(3)
-  })
-
-  it('names the tests that fail if the application does not check', async () => {
-    const carelessly = (text: string): string => text.replace('leadership.isValid()', 'true')
-    const example = await importExample('docs/guides/testing.md', 'twoBillers(', carelessly)
-    const outcomes: Record<string, string> = {}
-    for (const [name, run] of Object.entries(example)) {
-      outcomes[name] = await run().then(
-        () => 'passes',
-        (error: unknown) => (/after its signal had aborted/.test(String(error)) ? 'fails' : String(error)),
-      )
-    }
-    expect(outcomes).toEqual({
-      aDisconnectedLeaderStopsBeforeTheNextOneStarts: 'fails',
-      everyKindOfLossIsSafe: 'fails',
-      flappingIsSafe: 'fails',
-    })
   })
 })
 

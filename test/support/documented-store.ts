@@ -1,4 +1,4 @@
-/** The store that `docs/reference/custom-backend.md` writes a driver for, in memory. */
+/** The store that `examples/custom-backend/driver.ts` is written for, in memory. */
 import type { Metadata } from '../../src/contract/backend.ts'
 import { grantorSilenceMs } from '../../src/lease/deadline.ts'
 import type { Clock } from '../../src/seams/clock.ts'

@@ -16,7 +16,7 @@ export interface StoreProcess {
   readonly options: BackendOptions
 }
 
-/** The store of `docs/reference/custom-backend.md`. `connect` creates the backend of one process. */
+/** The store of `examples/custom-backend/driver.ts`. `connect` creates the backend of one process. */
 export function storeConformance(
   name: string,
   capabilities: BackendCapabilities,

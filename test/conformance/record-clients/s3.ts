@@ -7,7 +7,7 @@ interface SendOptions {
   readonly abortSignal: AbortSignal
 }
 
-/** The part of S3 that the example in docs/backends/any-store.md uses. If an answer is lost, the connection breaks. */
+/** The part of S3 that examples/custom-backend/s3.ts uses. If an answer is lost, the connection breaks. */
 export function fakeS3(texts: Texts, link: FaultyLink): S3Client {
   const answer = <T>(apply: () => T, signal: AbortSignal): Promise<T> =>
     new Promise((resolve, reject) => {
