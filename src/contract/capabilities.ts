@@ -66,7 +66,7 @@ export function capabilitiesOf<G extends Guarantee>(from: HasCapabilities<G>): B
   // oxlint-disable-next-line typescript/no-deprecated -- still supported
   const capabilities = from.capabilities ?? from.facts
   if (capabilities !== undefined) return capabilities
-  const expected = 'what the backend can do, as in docs/reference/custom-backend.md'
+  const expected = 'what the backend can do, as in examples/custom-backend/README.md'
   const message = `the option capabilities is missing: pass ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option: 'capabilities', value: undefined, expected })
 }

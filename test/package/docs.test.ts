@@ -78,7 +78,7 @@ describe('the pages', () => {
     const citations = files
       .filter((name) => name.endsWith('.ts'))
       .flatMap((name) => [
-        ...read(`src/${name}`).matchAll(/(?:"([^"\n]+)" in )?((?:docs|src)\/[\w/-]+\.md)/g),
+        ...read(`src/${name}`).matchAll(/(?:"([^"\n]+)" in )?((?:docs|src|examples)\/[\w/-]+\.md)/g),
       ])
     const broken = citations.filter(
       ([, heading, page = '']) =>

@@ -155,7 +155,7 @@ export function tooFewLeft(description: Listed, lost: readonly string[]): string
   if (first === undefined)
     return (
       '. This list lacks a peer with which the cluster began, or has more than 12. Peers with such a list cannot bootstrap a new one: ' +
-      'if an initial peer was removed, add it to all lists, start it with an empty directory, and run this again. See "Adding and removing peers" in docs/backends/raft.md'
+      'if an initial peer was removed, add it to all lists, start it with an empty directory, and run this again. See "After a membership change" in docs/operations/raft-maintenance.md'
     )
   const missing = lost.filter((peer) => first.includes(peer))
   if (first.length > 2 * missing.length) return ''

@@ -257,7 +257,7 @@ export class BlankMembership {
     if (this.hasRival)
       return `for up to a minute after it met peer '${this.#rival.id}' of another cluster: give all processes the same peers`
     if (this.#first.length === 0)
-      return `for a member of its cluster. If no member has its directory any more, add the initial peers to the list again, or bootstrap a new cluster: see "Adding and removing peers" in docs/backends/raft.md`
+      return `for a member of its cluster. If no member has its directory any more, add the initial peers to the list again, or bootstrap a new cluster: see "After a membership change" in docs/operations/raft-maintenance.md`
     if (this.#isLaterList && !this.#othersAreLost && !this.#allAreBlank)
       return `for all peers of its list. If some never return, run \`mandate recover\``
     if (this.#mayHaveMoved)
