@@ -144,7 +144,7 @@ export interface Renewal {
 export interface CandidacyEvents {
   /** The candidate waits for another leadership to end. One call is enough. The number is ignored. */
   waiting(ahead?: number): void
-  /** Called only with `expiry: 'observed'`, when another leader has written its record since this candidacy began. */
+  /** Another leader has won or renewed since this candidacy began. Only `expiry: 'observed'` requires this event. */
   rivalIsAlive?(leader: LeaderRecord): void
   /**
    * Called at most once, after the win was verified, and only with a renewal that has not expired. For an advisory

@@ -42,6 +42,14 @@ export interface CampaignOptions extends Cancellable {
   readonly onAsked?: ((request: HandoverRequest) => void) | undefined
 }
 
+/** A key of the options of `campaign()` that only Mandate's own modules use. */
+export const ON_RIVAL = Symbol('onRival')
+
+export interface OwnCampaignOptions extends CampaignOptions {
+  /** Called once for each other leadership that the candidate learns of while it waits. Not every store tells. */
+  readonly [ON_RIVAL]?: () => void
+}
+
 /** The candidate that runs a campaign. It has at most one candidacy at a time. */
 export interface CampaignContext {
   readonly settings: ElectionSettings
@@ -71,6 +79,7 @@ export interface SingleAttempt {
 
 interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
   readonly attempt?: SingleAttempt
+  readonly onRival?: (() => void) | undefined
 }
 
 /**
@@ -145,12 +154,13 @@ async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
   signal: AbortSignal,
-  { onHandoverRequest, attempt }: CampaignPlan,
+  { onHandoverRequest, attempt, onRival }: CampaignPlan,
 ): Promise<HeldLeadershipBase | undefined> {
   const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
   if (!isFailureElection(name)) publish('mandate:campaign', () => ({ election: name, candidateId }))
   attempt?.entered(share.session)
+  let rivalToken: bigint | undefined
   const entry = new Entry(settings, share.session, {
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
     waiting: () => {
@@ -158,7 +168,12 @@ async function campaignOnce(
       context.accepted()
       attempt?.waiting()
     },
-    rivalIsAlive: (leader) => attempt?.rivalIsAlive(leader),
+    rivalIsAlive: (leader) => {
+      // On other stores a single attempt observes the election, which also shows whether the leader's lease holds.
+      if (settings.backend.capabilities.expiry === 'observed') attempt?.rivalIsAlive(leader)
+      if (leader.token !== rivalToken) onRival?.()
+      rivalToken = leader.token
+    },
   })
   context.entry = entry
   drain?.entered(entry)

@@ -12,9 +12,9 @@ import type { LeaderOf } from './leader.ts'
 import { RetryRule } from './retry-rule.ts'
 import type { AnyWork } from './run-work.ts'
 import { concurrentAttempt, tryCampaign, tryWork, type Skipped } from './try-campaign.ts'
-import { campaign } from './campaign.ts'
+import { campaign, ON_RIVAL } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
-import type { CampaignContext, CampaignOptions } from './campaign.ts'
+import type { CampaignContext, CampaignOptions, OwnCampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
@@ -168,13 +168,14 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     return result as unknown as TryCampaignResult<G>
   }
 
-  readonly campaign = async (o: CampaignOptions = {}): Promise<LeadershipOf<G>> => {
+  readonly campaign = async (o: OwnCampaignOptions = {}): Promise<LeadershipOf<G>> => {
     const given = lenientSignalOf(o, this.settings, ['signal', 'onHandoverRequest', 'onAsked'])
     // oxlint-disable-next-line typescript/no-deprecated -- still offered
     const { onHandoverRequest = o.onAsked } = o
     checkCallback('onHandoverRequest', onHandoverRequest)
     try {
-      const leadership = await this.#alone(given, (signal) => campaign(this, signal, { onHandoverRequest }))
+      const plan = { onHandoverRequest, onRival: o[ON_RIVAL] }
+      const leadership = await this.#alone(given, (signal) => campaign(this, signal, plan))
       return leadership as unknown as LeadershipOf<G>
     } catch (error) {
       throw this.#orClosed(error)

@@ -1,14 +1,34 @@
-import type { BackgroundFailure } from '../contract/backend.ts'
-import type { HeldLeadership } from '../election/leadership.ts'
+import type { BackgroundFailure, LossReason } from '../contract/backend.ts'
+import type { HeldLeadership, Leadership } from '../election/leadership.ts'
 import { isAbort } from '../election/run-work.ts'
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { storedError } from '../input/stored-error.ts'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { deferred } from '../waiting/deferred.ts'
+import type { RunId } from './facts.ts'
 import type { JobSettings } from './options.ts'
-import type { JobRun, RunRequest } from './run-request.ts'
 import type { RunEnd } from './stored-job.ts'
+
+/** The leadership under which a job runs, with the tick that it runs for. */
+export interface JobRun extends Leadership {
+  /** The moment for which this run was planned, or at which it was triggered. */
+  readonly tick: Date
+  /** 1, or more if an earlier attempt at this tick failed or was interrupted. */
+  readonly attempt: number
+}
+
+/** The work of a job. It should stop when `run.signal` aborts. */
+export type JobWork<T = unknown> = (run: JobRun) => T | PromiseLike<T>
+
+interface AttemptPlan extends RunId {
+  readonly work: JobWork
+  /** The work does not say whether it has failed, and cannot be called again. */
+  readonly isOpaque: boolean
+}
+
+/** The ways to lose a lease without anybody asking for it, as in a failover of the store. */
+const LEASE_LOSSES: readonly LossReason[] = ['expired', 'suspended', 'superseded', 'revoked', 'session-lost']
 
 /** Why this replica stops a run whose lease still holds, and how the record says so. */
 const STOP_REASONS = {
@@ -27,7 +47,8 @@ export type WorkFailure = Pick<BackgroundFailure, 'error' | 'fromCallback'>
 export interface AttemptEnd extends RunEnd {
   /** What the work threw, or why it counts as failed. Absent if it only followed its signal. */
   readonly failure?: WorkFailure | undefined
-  readonly mayRetry: boolean
+  /** How the attempt has ended if a retry follows. Absent if it must not be retried. */
+  readonly ifRetried?: { readonly outcome: 'failed'; readonly failure: WorkFailure } | undefined
 }
 
 type Settled = { readonly error: unknown } | 'returned'
@@ -39,8 +60,10 @@ type Settled = { readonly error: unknown } | 'returned'
  * a lost lease, because much correct work ignores its signal and neither of them keeps the job from running elsewhere.
  */
 export class Attempt {
-  readonly request: RunRequest
+  readonly plan: AttemptPlan
   readonly run: HeldLeadership & JobRun
+  /** Settles like the work, or rejects if the run times out or is cancelled. Set by `execute()`. */
+  result: Promise<unknown> | undefined
   readonly #settings: JobSettings
   readonly #clock: Clock
   readonly #reasons = new Set<StopReason>()
@@ -54,14 +77,14 @@ export class Attempt {
   #verdict: MandateError | undefined
 
   constructor(
-    request: RunRequest,
+    plan: AttemptPlan,
     attempt: number,
     leadership: HeldLeadership,
     settings: JobSettings,
     clock: Clock,
   ) {
-    this.request = request
-    this.run = Object.assign(leadership, { tick: new Date(request.tick), attempt })
+    this.plan = plan
+    this.run = Object.assign(leadership, { tick: new Date(plan.tick), attempt })
     this.#settings = settings
     this.#clock = clock
     leadership.drainFirst(this.#releasable.promise)
@@ -78,16 +101,16 @@ export class Attempt {
     const { timeoutMs } = this.#settings
     if (timeoutMs !== Infinity) this.#timers.push(this.#clock.setTimer(timeoutMs, () => this.stop('timeout')))
     // A cancellation may have arrived while the start was being recorded.
-    const working = (async () => this.#verdict ?? this.request.plan.work(this.run))()
+    const working = (async () => this.#verdict ?? this.plan.work(this.run))()
     const settling = working.then(
       (): Settled => 'returned',
       (error: unknown): Settled => ({ error }),
     )
     void settling.then(() => this.#finish())
-    this.request.attempt = Promise.race([settling, this.over]).then(() =>
+    this.result = Promise.race([settling, this.over]).then(() =>
       this.#verdict === undefined ? working : Promise.reject(this.#verdict),
     )
-    this.request.attempt.catch(() => undefined)
+    this.result.catch(() => undefined)
     const settled = await Promise.race([settling, this.#abandoned.promise])
     if (settled === undefined)
       void settling.then((late) => this.#failureIn(late)).then((late) => late && failedLate(late))
@@ -130,30 +153,27 @@ export class Attempt {
     const isStuck = [...this.#reasons].some((reason) => reason !== 'closed' && reason !== 'drained')
     const verdict = settled === undefined && isStuck ? this.#abandonment() : this.#verdict
     if (verdict !== undefined) {
-      const mayRetry = settled !== undefined && !this.#reasons.has('cancelled')
-      return { outcome: 'failed', endedAt, error: verdict.message, failure: { error: verdict }, mayRetry }
+      const failed = { outcome: 'failed', failure: { error: verdict } } as const
+      const mayRetry = settled !== undefined && !this.#reasons.has('cancelled') && !this.plan.isOpaque
+      return { ...failed, endedAt, error: verdict.message, ifRetried: mayRetry ? failed : undefined }
     }
     const error = failure && storedError(failure.error)
     // Work may have stopped early only if it could see the loss. Synchronous work that outlasted its lease is complete.
     if (this.run.reason !== undefined || this.run.wasFoundExpired) {
       const why = error ?? `the run was stopped because ${this.#why()}`
-      return {
-        outcome: 'interrupted',
-        endedAt,
-        error: why,
-        failure,
-        isHandover: this.#isHandover,
-        mayRetry: false,
-      }
+      const ifRetried = this.#failureAfterLoss(settled)
+      return { outcome: 'interrupted', endedAt, error: why, failure, isHandover: this.#isHandover, ifRetried }
     }
-    if (this.request.plan.source === 'node-cron') return { outcome: 'ended', endedAt, mayRetry: false }
-    return {
-      outcome: failure ? 'failed' : 'succeeded',
-      endedAt,
-      error,
-      failure,
-      mayRetry: failure !== undefined,
-    }
+    if (this.plan.isOpaque) return { outcome: 'ended', endedAt }
+    if (failure === undefined) return { outcome: 'succeeded', endedAt }
+    return { outcome: 'failed', endedAt, error, failure, ifRetried: { outcome: 'failed', failure } }
+  }
+
+  /** `retries` declares that work may start again after it has thrown, so it also covers work that threw for a lost lease. */
+  #failureAfterLoss(settled: Settled | undefined): AttemptEnd['ifRetried'] {
+    const isLost = this.#reasons.size === 0 && LEASE_LOSSES.includes(this.run.reason ?? 'expired')
+    if (typeof settled !== 'object' || !isLost || this.#settings.repeats) return undefined
+    return { outcome: 'failed', failure: this.#failureIn(settled) ?? { error: this.run.signal.reason } }
   }
 
   #failureIn(settled: Settled | undefined): WorkFailure | undefined {

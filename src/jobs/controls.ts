@@ -99,6 +99,16 @@ export function isCancelled(controls: JobControls, kind: RunKind, tick: number):
   return tick <= ((kind === 'tick' ? cancellation?.tick : cancellation?.id) ?? -Infinity)
 }
 
+/** Whether a run gets no further attempt. A pause spares the runs that were triggered during it. */
+export function isStopped(controls: JobControls, kind: RunKind, tick: number): boolean {
+  if (isCancelled(controls, kind, tick)) return true
+  const pause = activePause(controls)
+  if (pause === undefined || kind === 'tick') return pause !== undefined
+  // The order of the entries does not depend on the operators' clocks.
+  const request = controls.findIndex((entry) => entry.type === 'trigger' && entry.id === tick)
+  return request === -1 ? tick < pause.from : request < controls.indexOf(pause)
+}
+
 /** The id of the new request is the result's `lastId`, which is at least `minId`. */
 export function withTrigger({ lastId, entries }: Controls, job: string, minId: number): Controls {
   const id = Math.max(lastId + 1, minId)

@@ -1,11 +1,10 @@
 /** Asks for the ticks of a `jobs.cron()` job: each one as it falls due, and whatever was outstanding at the start. */
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
+import type { JobWork } from './attempt.ts'
 import type { Job } from './job.ts'
 import { RETRY_MS } from './memos.ts'
-import type { JobWork } from './run-request.ts'
-import { hasBegun, mayBegin } from './run-rules.ts'
-import { openKind, type StoredJob } from './stored-job.ts'
+import { hasBegun, openKind, type StoredJob } from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
@@ -46,19 +45,16 @@ export class CronTicks {
   }
 
   async #catchUp(): Promise<void> {
-    const { backend, reports, list, controls, job } = this.#job.parts
+    const { backend, reports, list, job } = this.#job.parts
     const record = await this.#readPatiently()
     if (record === undefined) return
     reports.seen(record)
     list.add(job, { isNew: false })
-    const { nextTick, trigger } = record
+    const { nextTick } = record
     const nowMs = backend.env.clock.wallMs()
     const outstanding = this.#timetable.firstOutstanding(record)
     if (outstanding <= nowMs) await this.#askInWave(this.#timetable.latest(outstanding, nowMs))
-    else this.#standBy(record)
-    const isControlled = controls.of(job).length > 0 || trigger?.retryAt !== undefined
-    // A new job records its first tick, so that even this one is caught up after an outage.
-    if (nextTick !== outstanding || isControlled) this.#job.wantTurn()
+    this.#job.advance()
     if (nextTick !== null && nextTick !== outstanding) await this.#defendNextTick()
   }
 
@@ -79,18 +75,11 @@ export class CronTicks {
   }
 
   async #standBySoon(record: StoredJob): Promise<void> {
-    if (openKind(record) === undefined) return this.#standBy(record)
-    await pauseAtMost(this.#job.parts.backend.env.clock, STAND_BY_AFTER_MS, this.#job.closing)
-    this.#standBy((await this.#peek()) ?? record)
-  }
-
-  /** Waits in the election during a run, and asks for its tick in case that gets another attempt. */
-  #standBy(record: StoredJob): void {
-    const { tick, outcome } = record
-    const { repeats } = this.#job.parts.settings
-    if (tick !== null && hasBegun(tick, record) && (outcome === 'running' || mayBegin(tick, record, repeats)))
-      this.#ask(tick)
-    if (openKind(record) !== undefined) this.#job.wantTurn()
+    if (openKind(record) !== undefined) {
+      await pauseAtMost(this.#job.parts.backend.env.clock, STAND_BY_AFTER_MS, this.#job.closing)
+      await this.#peek()
+    }
+    this.#job.advance()
   }
 
   #ask(tick: number): void {
@@ -106,7 +95,7 @@ export class CronTicks {
       const record = await this.#readPatiently()
       if (record === undefined) return
       if (record.nextTick === this.#timetable.withNextTick(record).nextTick) continue
-      this.#job.wantTurn()
+      this.#job.advance()
       untilMs = clock.monotonicMs() + DEPLOY_MS
     }
   }

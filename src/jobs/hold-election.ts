@@ -10,7 +10,7 @@ const underWay = new WeakMap<Backend<Guarantee>, Map<string, Promise<void>>>()
 
 /**
  * Wins `election`, calls `use`, and releases it. A candidate may enter an election only once at a time, so two
- * `createJobs()` of one name in one process take turns here.
+ * `createJobs()` of one name in one process wait for each other here.
  */
 export async function holdElection(
   backend: Backend<Guarantee>,
@@ -18,20 +18,20 @@ export async function holdElection(
   options: CampaignOptions,
   use: (leadership: HeldLeadership) => Promise<void>,
 ): Promise<void> {
-  const turns = underWay.get(backend) ?? new Map<string, Promise<void>>()
-  underWay.set(backend, turns)
+  const holders = underWay.get(backend) ?? new Map<string, Promise<void>>()
+  underWay.set(backend, holders)
   const key = `${election.candidateId}\n${election.name}`
-  for (let turn = turns.get(key); turn !== undefined; turn = turns.get(key))
-    await settledOrAborted(turn, options.signal)
+  for (let other = holders.get(key); other !== undefined; other = holders.get(key))
+    await settledOrAborted(other, options.signal)
   const ended = deferred<void>()
-  turns.set(key, ended.promise)
+  holders.set(key, ended.promise)
   let leadership: HeldLeadership | undefined
   try {
     leadership = (await election.campaign(options)) as HeldLeadership
     await use(leadership)
   } finally {
     await leadership?.release()
-    turns.delete(key)
+    holders.delete(key)
     ended.resolve()
   }
 }

@@ -1,64 +1,48 @@
-/**
- * One job on one replica. Every replica with a run due campaigns in the job's election and gets a turn. The first one
- * makes the attempt. The others are its standbys: on their turn they find the run ended, or else it was interrupted.
- */
+/** One job on one replica: the loop that gathers the facts, asks `decide()`, and does what it says. */
+import { isDeepStrictEqual } from 'node:util'
 import type { OngoingFailure } from '../contract/backend.ts'
+import { ON_RIVAL, type OwnCampaignOptions } from '../election/campaign.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
+import { isMandateError } from '../errors.ts'
 import type { Timer } from '../seams/clock.ts'
 import { backOffMs } from '../waiting/back-off.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
-import { activePause, isCancelled } from './controls.ts'
+import type { JobWork } from './attempt.ts'
+import { withoutTriggers } from './controls.ts'
+import { decide, type Step } from './decide.ts'
+import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type View } from './facts.ts'
 import { holdElection } from './hold-election.ts'
 import type { JobParts } from './job-parts.ts'
 import { RETRY_MS } from './memos.ts'
-import { RunRequest, type JobWork, type RunPlan } from './run-request.ts'
-import { mayBegin } from './run-rules.ts'
+import { finishedTriggers } from './run-rules.ts'
 import { Runner } from './runner.ts'
-import { SkippedTicks } from './skipped-ticks.ts'
-import {
-  RUN_KINDS,
-  runIn,
-  withEnd,
-  withoutFurtherAttempts,
-  type RunKind,
-  type StoredJob,
-} from './stored-job.ts'
+import type { StoredJob } from './stored-job.ts'
+import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
-import { WaitingTick } from './waiting-tick.ts'
-import { WaitingTrigger } from './waiting-trigger.ts'
 
 export class Job {
   readonly parts: JobParts
   readonly runner: Runner
-  readonly #tick: WaitingTick
-  readonly #skipped: SkippedTicks
   readonly #closing = new AbortController()
-  /** Only a job of `cron()` has work that can be triggered. */
-  #trigger: WaitingTrigger | undefined
-  /** The request whose start is being recorded, or whose work runs. */
-  #current: RunRequest | undefined
-  #turns: Promise<void> | undefined
-  #wantsTurn = false
-  #retryTimer: Timer | undefined
+  /** By tick. A call stays until its tick neither waits nor runs here. */
+  readonly #calls = new Map<number, TickCall>()
+  #pending = NOTHING_PENDING
+  #cron: { readonly timetable: Timetable; readonly work: JobWork } | undefined
+  /** The call whose start is being recorded, or whose work runs. */
+  #running: TickCall | undefined
+  #campaigning: Promise<void> | undefined
+  /** Ends the campaign that is under way. */
+  #leave: AbortController | undefined
+  #timer: Timer | undefined
   #failure: OngoingFailure | undefined
 
   constructor(parts: JobParts) {
     this.parts = parts
-    this.runner = new Runner(parts)
     allowManyListeners(this.closing)
-    this.#skipped = new SkippedTicks(parts, () => this.runner.timetable)
-    this.#tick = new WaitingTick({
-      clock: parts.backend.env.clock,
-      known: () => parts.record.newest,
-      read: () => this.read(),
-      isPaused: (tick) => this.#skipped.isPaused(tick),
-      gaveUp: (tick, reason) => {
-        if (this.closing.aborted) return
-        this.#skipped.giveUp(tick, reason)
-        if (this.#skipped.isPending) this.wantTurn()
-      },
-      storeFailed: (error) => this.storeFailed(error),
+    this.runner = new Runner(parts, {
+      facts: () => this.#facts('held'),
+      note: (change) => (this.#pending = change(this.#pending)),
     })
   }
 
@@ -67,7 +51,7 @@ export class Job {
   }
 
   get isCron(): boolean {
-    return this.#trigger !== undefined
+    return this.#cron !== undefined
   }
 
   /** Whether this job waits for the answer to a bid, or has won and is recording its start. */
@@ -77,42 +61,45 @@ export class Job {
     return state.type === 'leading' && this.runner.run === undefined
   }
 
-  /** Why the latest turn has failed, unless a later one has reached the store. */
+  /** Why the latest campaign or write has failed, unless a later one has reached the store. */
   get failure(): OngoingFailure | undefined {
     if (this.#failure === undefined) return undefined
-    // A turn may last as long as a run, and must not keep an earlier error alive.
+    // A campaign may last as long as a run, and must not keep an earlier error alive.
     const { state } = this.parts.election
     const isAccepted = state.type === 'waiting' && state.reason !== 'connecting'
     return isAccepted || this.runner.run !== undefined ? undefined : this.#failure
   }
 
   schedule(timetable: Timetable, work: JobWork): void {
-    this.runner.timetable = timetable
-    this.#trigger = new WaitingTrigger(this.parts, work)
+    this.#cron = { timetable, work }
   }
 
   /** Settles like the work if the tick runs here, and resolves with undefined otherwise. */
-  ask(plan: RunPlan): Promise<unknown> {
-    const asked = [this.#current, this.#tick.request]
-    const isAsked = asked.some((request) => request?.kind === 'tick' && request.tick === plan.tick)
-    if (isAsked || this.closing.aborted) return Promise.resolve(undefined)
-    const request = new RunRequest(plan, this.parts.settings)
-    this.#tick.add(request)
-    if (!request.isSettled) this.wantTurn()
-    return request.result
+  ask(plan: TickPlan): Promise<unknown> {
+    if (this.#calls.has(plan.tick) || this.closing.aborted) return Promise.resolve(undefined)
+    const call = new TickCall(plan)
+    this.#calls.set(plan.tick, call)
+    this.#wait(call)
+    this.advance()
+    return call.result
   }
 
-  /** Wins the election once more, to bring the record up to date and to begin whatever is due. */
-  wantTurn(): void {
-    this.#wantsTurn = true
-    if (!this.closing.aborted) this.#turns ??= this.#takeTurns()
+  /** Decides anew after any event, and enters or leaves the election accordingly. */
+  advance(view: Exclude<View, 'held'> = 'remembered', nowMs?: number, readError?: unknown): void {
+    if (this.closing.aborted) return
+    const step = this.#decide(this.#facts(view, nowMs), readError)
+    if (step.is === 'campaign') this.#campaigning ??= this.#campaign()
+    else if (view === 'read') this.#leave?.abort('nothing is left to do')
   }
 
   controlsChanged(): void {
     this.runner.stopCancelled()
-    this.wantTurn()
+    this.advance()
+    // Another replica may have begun a triggered run already.
+    if (this.#campaigning === undefined) void this.#look(() => this.parts.record.read(this.closing))
   }
 
+  /** Reads the record together with the memos that all jobs share. */
   read(): Promise<StoredJob> {
     return this.#withSharedMemos(this.parts.record.read(this.closing))
   }
@@ -124,138 +111,179 @@ export class Job {
   /** Starts nothing new, and waits for the run that is under way. */
   async close(): Promise<void> {
     this.#closing.abort('closed')
-    this.#retryTimer?.cancel()
-    this.#leaveWaitingTick()
-    await this.#turns
-    this.#leaveWaitingTick()
+    this.#leave?.abort('closed')
+    this.#timer?.cancel()
+    this.#leaveTicksToOthers()
+    await this.#campaigning
+    // The attempt that was under way may have planned a retry.
+    this.#leaveTicksToOthers()
     await this.runner.finished()
     await this.parts.election.close()
   }
 
-  async #takeTurns(): Promise<void> {
-    const { backend, election } = this.parts
-    const { clock, random } = backend.env
-    const options = { signal: this.closing, onHandoverRequest: this.runner.handOver }
+  #facts(view: View, nowMs = this.parts.backend.env.clock.wallMs()): Facts {
+    const { job, record, controls, settings, election } = this.parts
+    const known = { record: record.newest, controls: controls.of(job), pending: this.#pending }
+    return {
+      ...known,
+      view,
+      nowMs,
+      settings,
+      timetable: this.#cron?.timetable,
+      replica: election.candidateId,
+    }
+  }
+
+  /** Carries out all of a decision except for its step. */
+  #decide(facts: Facts, readError?: unknown): Step {
+    const { reports, pending, step, lookAtMs } = decide(facts)
+    this.#pending = pending
+    if (readError !== undefined)
+      for (const { tick } of pending.givenUp) this.#calls.get(tick)?.fail(readError)
+    this.#settleCalls()
+    this.#lookAt(lookAtMs)
+    for (const report of reports) this.parts.reports.send(report, facts.record)
+    return step
+  }
+
+  #lookAt(atMs: number): void {
+    const { clock } = this.parts.backend.env
+    this.#timer?.cancel()
+    if (atMs === Infinity) return
+    const leftMs = Math.max(0, Math.ceil(atMs - clock.wallMs()))
+    this.#timer = clock.setTimer(Math.min(leftMs, SLEEP_MAX_MS), () =>
+      leftMs > SLEEP_MAX_MS ? this.#lookAt(atMs) : void this.#look(() => this.read()),
+    )
+  }
+
+  async #look(read: () => Promise<StoredJob>): Promise<void> {
+    const { backend, controls, reports } = this.parts
+    const sentAtMs = backend.env.clock.wallMs()
+    if (this.closing.aborted) return
+    try {
+      reports.seen(await read())
+    } catch (error) {
+      this.storeFailed(error)
+      return this.advance('unreadable', undefined, error)
+    }
+    controls.adviseIfDenied()
+    this.advance('read', sentAtMs)
+  }
+
+  async #campaign(): Promise<void> {
+    const { clock, random } = this.parts.backend.env
     let failures = 0
-    while (!this.closing.aborted && (this.#wantsTurn || this.#dueRequest() !== undefined)) {
+    do {
       try {
-        await holdElection(backend, election, options, (leadership) => this.#takeTurn(leadership))
+        await this.#campaignOnce()
+        this.parts.retryRule.succeeded()
         failures = 0
         this.#failure = undefined
       } catch (error) {
-        this.#turnFailed(error)
+        this.#failed(error)
         await pauseAtMost(clock, backOffMs(random, ++failures, ...RETRY_MS), this.closing)
       }
+    } while (!this.closing.aborted && this.#decide(this.#facts('remembered')).is === 'campaign')
+    this.#campaigning = undefined
+    this.#failure = undefined
+  }
+
+  /** A new leader means that a run may have ended. A standby that can then leave spares all others another round of bids. */
+  async #campaignOnce(): Promise<void> {
+    const { backend, election, record, controls, job } = this.parts
+    const { signal } = (this.#leave = new AbortController())
+    const options: OwnCampaignOptions = {
+      signal,
+      onHandoverRequest: this.runner.handOver,
+      [ON_RIVAL]: () =>
+        void this.#look(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
     }
-    this.#turns = undefined
-    this.#awaitRetry()
+    try {
+      await holdElection(backend, election, options, (leadership) => this.#hold(leadership))
+    } catch (error) {
+      if (!signal.aborted || !isMandateError(error, 'CANCELLED')) throw error
+    }
   }
 
   /** A caller of `run()` gets a configuration error right away. `cron()` has no caller, so it reports and retries. */
-  #turnFailed(error: unknown): void {
-    const hasCaller = !this.isCron && this.#tick.request !== undefined
-    const failsFast = hasCaller && !this.parts.retryRule.retries(error)
-    this.#wantsTurn = !failsFast
-    if (failsFast) return this.#tick.take()?.fail(error)
+  #failed(error: unknown): void {
+    const [asked] = this.#pending.asked
+    if (asked !== undefined && !this.isCron && !this.parts.retryRule.retries(error)) {
+      this.#calls.get(asked.tick)?.fail(error)
+      this.#pending = withoutAsked(this.#pending, asked.tick)
+      return this.#settleCalls()
+    }
     this.#failure = { error, since: this.#failure?.since ?? this.parts.backend.env.clock.wallMs() }
     this.storeFailed(error)
   }
 
-  async #takeTurn(leadership: HeldLeadership): Promise<void> {
-    const { record: stored, list, controls, backend, job } = this.parts
+  async #hold(leadership: HeldLeadership): Promise<void> {
+    const { record: stored, list, controls, job } = this.parts
+    const sharesRead = controls.isBeingRead
     await this.#withSharedMemos(stored.open(this.closing))
-    // That read may have been shared with a poll from before the win, which does not show who has taken the trigger since.
-    if (this.#trigger?.requestIn(stored.newest) !== undefined) await controls.refresh()
+    // A read that was sent before the win does not show who has taken a trigger since.
+    if (sharesRead && this.#nextRun()?.kind === 'trigger') await controls.refresh()
+    const next = this.#nextRun()
+    if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claim(next.tick))) return
     // Without the lease, an open run may belong to a healthy successor.
-    if (!leadership.isValid()) return
+    if (!leadership.isValid() || this.closing.aborted) return
     list.add(job, { isNew: stored.isNew })
     controls.adviseIfDenied()
-    this.#settleRuns()
-    this.#skipped.confirm()
-    this.#tick.review(backend.env.clock.wallMs())
-    // The review may have dropped a request whose false start had kept its run open.
-    const found = this.#settleRuns()
-    this.#wantsTurn = false
-    const request = this.#dueRequest()
-    if (request?.kind === 'tick' && !(await this.#claim(request, found, leadership))) return this.wantTurn()
-    const record = this.#skipped.enterIn(found, this.#tick.request?.tick)
-    if (request === undefined) await this.runner.write(record, leadership)
-    else await this.#attempt(request, record, leadership)
-    this.#trigger?.removeFinished(stored.newest)
+    const step = this.#decide(this.#facts('held'))
+    if (step.is !== 'write') return
+    // A run that has fallen due meanwhile has to pass the checks above first.
+    if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
+      await this.#attempt(next, step.record, leadership)
+    else await this.runner.write(step.record, leadership)
+    this.#removeFinishedTriggers()
   }
 
-  /** Closes the runs that have lost their election, and applies pauses and cancellations to runs that could begin again. */
-  #settleRuns(): StoredJob {
-    const { record: stored, reports, settings } = this.parts
-    let record = stored.newest
-    for (const kind of RUN_KINDS) {
-      const isOwn = this.#requests().some((request) => request.kind === kind && request.isFalseStart(record))
-      const isInterrupted = runIn(record, kind).outcome === 'running' && !isOwn
-      if (isInterrupted) record = withEnd(record, { outcome: 'interrupted', endedAt: null }, kind)
-      if (this.#isStopped(record, kind, isOwn)) record = withoutFurtherAttempts(record, kind)
-      const isSuperseded = kind === 'tick' && (this.#tick.request?.tick ?? record.tick) !== record.tick
-      // The report comes before the write, so that a crash in between cannot hide the interruption.
-      if (isInterrupted) reports.ended(runIn(record, kind), kind, settings.repeats && !isSuperseded)
-    }
-    return stored.remember(record)
+  /** The run that the holder of the election would begin now. */
+  #nextRun(): RunId | undefined {
+    const { step } = decide(this.#facts('held'))
+    return step.is === 'write' && !this.closing.aborted ? step.begin : undefined
   }
 
-  #isStopped(record: StoredJob, kind: RunKind, isFalseStart: boolean): boolean {
-    const run = runIn(record, kind)
-    if (run.tick === null || run.attempt === 0 || !(isFalseStart || mayBegin(run.tick, run, true)))
-      return false
-    const controls = this.parts.controls.of(this.parts.job)
-    return isCancelled(controls, kind, run.tick) || (kind === 'tick' && activePause(controls) !== undefined)
-  }
-
-  #requests(): RunRequest[] {
-    const requests = [this.#tick.request, this.#trigger?.requestIn(this.parts.record.newest)]
-    return requests.filter((request) => request !== undefined)
-  }
-
-  /** Ticks and triggers alternate, so that neither starves the other. A false start goes first, because its run is open. */
-  #dueRequest(): RunRequest | undefined {
-    const record = this.parts.record.newest
-    const nowMs = this.parts.backend.env.clock.wallMs()
-    const due = this.#requests().filter((request) => request.notBefore(record) <= nowMs)
-    return due.find((request) => request.isFalseStart(record)) ?? due.at(record.latest === 'trigger' ? 0 : -1)
-  }
-
-  /** Nobody holds the election while a retry waits, so that any replica can take it. */
-  #awaitRetry(): void {
-    const { backend, record } = this.parts
-    const { clock } = backend.env
-    const leftMs = Math.min(...this.#requests().map((each) => each.notBefore(record.newest))) - clock.wallMs()
-    this.#retryTimer?.cancel()
-    if (leftMs === Infinity || this.closing.aborted) return
-    this.#retryTimer = clock.setTimer(Math.min(Math.max(leftMs, 0), SLEEP_MAX_MS), () =>
-      leftMs <= SLEEP_MAX_MS ? this.wantTurn() : this.#awaitRetry(),
-    )
-  }
-
-  /** Whether `request` can still begin under this leadership, once no `createSchedule` can run its tick. */
-  async #claim(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<boolean> {
+  /** Waits until no `createSchedule` can begin `tick` any more. Resolves with false if the tick is given up first. */
+  async #claim(tick: number): Promise<boolean> {
+    const { oldSchedule, record } = this.parts
+    const signal = this.#calls.get(tick)?.signal ?? this.closing
     try {
-      const isFree = await this.parts.oldSchedule.claim(record, request.tick, request)
-      return isFree && !request.isSettled && leadership.isValid()
+      await oldSchedule.claim(record.newest, tick, { signal })
+      record.remember(oldSchedule.mergeInto(record.newest))
     } catch (error) {
-      if (request.isSettled) return false
-      throw error
+      if (!signal.aborted) throw error
+    }
+    return !signal.aborted
+  }
+
+  async #attempt(run: RunId, record: StoredJob, leadership: HeldLeadership): Promise<void> {
+    const call = run.kind === 'tick' ? this.#calls.get(run.tick) : undefined
+    if (call !== undefined) this.#pending = withoutAsked(this.#pending, run.tick)
+    this.#running = call
+    try {
+      await this.runner.attempt(
+        { ...run, call, work: call?.plan.work ?? this.#cron!.work },
+        record,
+        leadership,
+      )
+    } finally {
+      this.#running = undefined
+      // node-cron runs its task at most once for each call of its coordinator.
+      if (call !== undefined && (call.plan.source !== 'node-cron' || call.attempt === undefined))
+        this.#wait(call)
+      this.#settleCalls()
     }
   }
 
-  async #attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
-    if (!request.mayBegin(record) || !this.#requests().includes(request)) return this.wantTurn()
-    if (request.kind === 'tick') this.#tick.take()
-    this.#current = request
-    try {
-      await this.runner.attempt(request, record, leadership)
-    } finally {
-      this.#current = undefined
-      // node-cron runs its task at most once for each call of its coordinator.
-      if (request.plan.source === 'node-cron' && request.attempt !== undefined) request.settle()
-      else if (request.kind === 'tick') this.#tick.putBack(request)
-    }
+  /** It happens in the background. After a failure, the next holder of the election tries again. */
+  #removeFinishedTriggers(): void {
+    const { controls, reports } = this.parts
+    const ids = finishedTriggers(this.#facts('held'))
+    if (ids.length > 0)
+      controls
+        .update((all) => withoutTriggers(all, ids))
+        .catch((error: unknown) => reports.storeFailed(error))
   }
 
   async #withSharedMemos(reading: Promise<StoredJob>): Promise<StoredJob> {
@@ -264,10 +292,23 @@ export class Job {
     return record.remember(oldSchedule.mergeInto(record.newest))
   }
 
-  #leaveWaitingTick(): void {
-    const request = this.#tick.take()
-    if (request === undefined) return
-    this.parts.reports.leftToOthers(request.tick)
-    request.settle()
+  #wait({ plan: { tick, deadline } }: TickCall): void {
+    const askedAtMs = this.parts.backend.env.clock.wallMs()
+    this.#pending = withAsked(this.#pending, { tick, deadline, askedAtMs })
+  }
+
+  #settleCalls(): void {
+    for (const [tick, call] of this.#calls) {
+      if (call === this.#running || this.#pending.asked.some((asked) => asked.tick === tick)) continue
+      this.#calls.delete(tick)
+      call.settle(this.parts.record.newest, this.parts.election.candidateId)
+    }
+  }
+
+  #leaveTicksToOthers(): void {
+    for (const { tick } of decide(this.#facts('remembered')).pending.asked)
+      this.parts.reports.leftToOthers(tick)
+    this.#pending = { ...this.#pending, asked: [] }
+    this.#settleCalls()
   }
 }

@@ -1,6 +1,6 @@
 import type { CronOptions, JobOptions } from './options.ts'
 import type { JobRecord } from './record.ts'
-import type { JobRun, JobWork } from './run-request.ts'
+import type { JobRun, JobWork } from './attempt.ts'
 import type { JobsState } from './state.ts'
 
 /**

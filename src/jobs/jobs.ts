@@ -9,6 +9,7 @@ import { prometheusText } from '../observability/prometheus-text.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { inCurrentContext } from '../waiting/async-context.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
+import type { JobWork } from './attempt.ts'
 import { checkTimezone, CronExpressions } from './cron-expression.ts'
 import { CronTicks } from './cron.ts'
 import { JobList } from './job-list.ts'
@@ -25,11 +26,11 @@ import { defaultSettings, JOB_OPTIONS, jobSettings } from './options.ts'
 import type { JobOptions, JobSettings, JobsOptions } from './options.ts'
 import { readJob, readJobs, readPauses } from './read-jobs.ts'
 import { JobReports, logSafely } from './reports.ts'
-import type { JobWork, RunPlan } from './run-request.ts'
 import { stateOf, type JobsState, type Phase } from './state.ts'
 import { stayConnected } from './stay-connected.ts'
 import { StoredControls } from './stored-controls.ts'
 import { StoredRecord } from './stored-record.ts'
+import type { TickPlan } from './tick-call.ts'
 import { Timetable } from './timetable.ts'
 import { Waves } from './waves.ts'
 
@@ -234,7 +235,7 @@ class ReplicaJobs implements Jobs {
     options: JobOptions,
     tick: Date | number,
     work: JobWork,
-    source: RunPlan['source'],
+    source: TickPlan['source'],
   ): Promise<unknown> {
     return this.#context.runInAsyncScope(() => {
       const job = this.#job(name, options)

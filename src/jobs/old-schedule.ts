@@ -12,9 +12,8 @@ import { AHEAD_MAX_MS, readTicks, writeTicks, type Begun } from '../schedule/tic
 import type { Clock } from '../seams/clock.ts'
 import { pause } from '../waiting/pause.ts'
 import { coalesced, MEMO_BYTES, type MemoBackend } from './memos.ts'
-import { isAfter } from './run-rules.ts'
 import { SharedMemo } from './shared-memo.ts'
-import { parseRecord, withEnd, withStart, type StoredJob } from './stored-job.ts'
+import { isAfter, parseRecord, withEnd, withStart, type StoredJob } from './stored-job.ts'
 
 /** Marks the entries that `createJobs` wrote. For those, the job's own record decides. */
 const OWN_TOKEN = 'jobs'
@@ -69,13 +68,12 @@ export class OldSchedule {
     return { ...withEnd(begun, { outcome: 'ended', endedAt: null }), previousTick: tick }
   }
 
-  /** Resolves when no schedule can begin `tick` any more. The result is false if one already has. */
-  async claim(record: StoredJob, tick: number, o: Cancellable): Promise<boolean> {
+  /** Resolves when no schedule can begin `tick` any more. If one already has, `mergeInto()` shows that. */
+  async claim(record: StoredJob, tick: number, o: Cancellable): Promise<void> {
     if (record.tick === null) await this.#awaitFirstTick(o)
-    if (this.#seen === undefined) return true
-    if (this.#clock.wallMs() > (this.#seen.takenOverAt ?? Infinity) + ROLLBACK_MS) return true
+    if (this.#seen === undefined) return
+    if (this.#clock.wallMs() > (this.#seen.takenOverAt ?? Infinity) + ROLLBACK_MS) return
     this.#see(await this.#memo.update({ job: record.job, tick }, o.signal))
-    return tick > (this.#begunIn(this.#seen, record.job) ?? -Infinity)
   }
 
   close(): Promise<void> {

@@ -3,23 +3,20 @@ import type { BackendEnv } from '../contract/backend.ts'
 import type { ElectionLogger } from '../election/logger.ts'
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
-import { publish } from '../observability/channels.ts'
-import type { WorkFailure } from './attempt.ts'
+import { publish, type ChannelMessages } from '../observability/channels.ts'
+import type { JobRun, WorkFailure } from './attempt.ts'
+import type { MissReason, Report } from './facts.ts'
 import { jobCommand } from './names.ts'
-import type { JobRun } from './run-request.ts'
-import { mayBegin } from './run-rules.ts'
-import { durationOf, openKind, runIn } from './stored-job.ts'
+import { durationOf, isGuess, openKind, runIn } from './stored-job.ts'
 import type { JobOutcome, RunKind, StoredJob, StoredRun } from './stored-job.ts'
 
-const MISS_REASONS = {
+const MISS_REASONS: Record<MissReason, string> = {
   absent: 'no replica was able to begin it in time',
   late: 'it could not begin within catchUpMs',
   superseded: 'a later tick was due before it could begin',
   unreachable: 'the store could not be reached in time',
   future: 'its record holds a tick in the future. Check the clocks, and rename the job to start a new record',
 }
-
-export type MissReason = keyof typeof MISS_REASONS
 
 const timeOf = (tick: number): string => new Date(tick).toISOString()
 
@@ -38,8 +35,13 @@ export class JobReports {
     this.#logger = logger
   }
 
+  send(report: Report, record: StoredJob): void {
+    if (report.is === 'missed') this.#missed(report.ticks, report.reason, record)
+    else this.#ended(report.run, report.kind, report.willRepeat)
+  }
+
   /** `ticks` is sorted. The message leaves out their times, so that repeated warnings can be throttled. */
-  missed(ticks: readonly number[], reason: MissReason, record?: StoredJob): void {
+  #missed(ticks: readonly number[], reason: MissReason, record: StoredJob): void {
     const { job } = this.#about
     const [tick] = ticks
     if (tick === undefined) return
@@ -53,22 +55,22 @@ export class JobReports {
     })
   }
 
-  /** Reports how `run` ended. */
-  ended(run: StoredRun, kind: RunKind, repeats: boolean): void {
+  #ended(run: StoredRun, kind: RunKind, willRepeat: boolean): void {
     const { job } = this.#about
     const { replica, attempt, retryAt, endedAt, error } = run
     const outcome = run.outcome as JobOutcome
     const tick = run.tick ?? 0
     const during = `${kind} ${timeOf(tick)}`
     const durationMs = durationOf(run)
-    this.counted(outcome, 1, durationMs)
+    this.#count({ outcome, count: 1, durationMs, retryAt: retryAt ?? null })
     if (outcome !== 'interrupted') {
       const retry =
         retryAt === undefined ? '' : `, and will be retried in ${formatDuration(retryAt - endedAt!)}`
       return this.#log(`job '${job}' ${outcome} after ${formatDuration(durationMs ?? 0)} (${during})${retry}`)
     }
     const why = error === null ? '' : ` (${error})`
-    const sequel = mayBegin(tick, run, repeats) ? 'can be repeated' : 'will not run again'
+    const unless = isGuess(run) ? ', unless that replica is alive and records another outcome' : ''
+    const sequel = willRepeat ? 'can be repeated' : `will not run again${unless}`
     const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt}${why} and may be half done. This ${kind} ${sequel}`
     this.#env.report({
       during,
@@ -94,21 +96,25 @@ export class JobReports {
     this.#env.report({ during: `scheduling job '${this.#about.job}'`, error })
   }
 
-  counted(outcome: JobOutcome, count: number, durationMs: number | null = null): void {
-    publish('mandate:job-outcome', () => ({ ...this.#about, outcome, count, durationMs }))
+  countMissed(count: number): void {
+    this.#count({ outcome: 'missed', count, durationMs: null, retryAt: null })
   }
 
   seen({ lastSuccessAt }: StoredJob): void {
     publish('mandate:job-record', () => ({ ...this.#about, lastSuccessAt }))
   }
 
+  #count(outcome: Omit<ChannelMessages['mandate:job-outcome'], 'name' | 'job'>): void {
+    publish('mandate:job-outcome', () => ({ ...this.#about, ...outcome }))
+  }
+
   #log(message: string): void {
     logSafely(this.#logger, this.#env, message)
   }
 
-  #obstacleIn(record: StoredJob | undefined): string {
-    const kind = record && openKind(record)
-    if (record === undefined || kind === undefined) return ''
+  #obstacleIn(record: StoredJob): string {
+    const kind = openKind(record)
+    if (kind === undefined) return ''
     const { tick, replica } = runIn(record, kind)
     return `, because the run of ${timeOf(tick ?? 0)} is still going on '${replica}'. ${this.#cancelAdvice}`
   }

@@ -1,51 +1,126 @@
-/** Decides from a job's record which runs may begin. These pure functions are why no attempt begins twice. */
+/** The states of a run, and when it may begin. README.md has a diagram. */
 import { exponentialMs } from '../waiting/back-off.ts'
-import { runIn, type StoredJob, type StoredRun } from './stored-job.ts'
+import { isStopped, triggersIn } from './controls.ts'
+import type { AskedTick, Facts, RunId } from './facts.ts'
+import { hasBegun, isAfter, runIn, type StoredRun } from './stored-job.ts'
+
+/**
+ * The state of one tick or trigger, as this replica sees it.
+ *
+ * - `new`: nobody has begun it.
+ * - `running`: its start is recorded, and its end is not.
+ * - `false-start`: this replica has recorded its start, but never called the work.
+ * - `retry`: it has failed, and a retry is planned.
+ * - `repeat`: it was interrupted, and the job has `onInterrupted: 'repeat'`.
+ * - `over`: it has had its last attempt, or a later one has taken its place.
+ */
+export type RunState = 'new' | 'running' | 'false-start' | 'retry' | 'repeat' | 'over'
 
 /** A job that kills its process must not take down one replica after another. */
 const INTERRUPTIONS_MAX = 3
+/** A trigger has no deadline, and must not hold up the ticks if this replica cannot mark it as taken. */
+const TRIGGER_FALSE_STARTS_MAX = 5
 const RETRY_FIRST_MS = 5000
 const RETRY_MAX_MS = 900_000
+/** The cause of a failure may lie in its replica, so the others get to try first. */
+const HEAD_START_MS = 1000
 
-export function isAfter(tick: number, run: StoredRun): boolean {
-  return run.tick === null || tick > run.tick
+export function runState(facts: Facts, { kind, tick }: RunId): RunState {
+  const { record, settings } = facts
+  const run = runIn(record, kind)
+  if (kind === 'tick' && tick <= (record.pausedTick ?? -Infinity)) return 'over'
+  if (!hasBegun(tick, run)) return tick === run.tick || isAfter(tick, run) ? 'new' : 'over'
+  if (run.isFinal === true) return 'over'
+  if (isFalseStart(facts, { kind, tick })) return 'false-start'
+  if (run.outcome === 'running') return 'running'
+  if (run.outcome === 'failed') return run.retryAt === undefined ? 'over' : 'retry'
+  return settings.repeats && mayRepeat(run) ? 'repeat' : 'over'
 }
 
-export function hasBegun(tick: number, run: StoredRun): boolean {
-  return tick === run.tick && run.attempt > 0
-}
-
-/** Ticks only move forward. The latest one may begin again if a retry is planned, or if it `repeats` after an interruption. */
-export function mayBegin(tick: number, run: StoredRun, repeats: boolean): boolean {
-  if (!hasBegun(tick, run)) return tick === run.tick || isAfter(tick, run)
-  if (run.isFinal === true) return false
-  if (run.outcome === 'failed') return run.retryAt !== undefined
+export function mayRepeat(run: StoredRun): boolean {
   const interruptions = run.attempt - (run.failures ?? 0) - (run.handovers ?? 0)
-  return repeats && run.outcome === 'interrupted' && interruptions < INTERRUPTIONS_MAX
+  return run.outcome === 'interrupted' && interruptions < INTERRUPTIONS_MAX
 }
 
-/** The time from a failure to its retry, which grows fourfold. Undefined if `run` has used up its retries. */
-export function retryDelayMs({ failures = 0 }: StoredRun, retries: number): number | undefined {
-  return failures < retries ? exponentialMs(2 * failures + 1, RETRY_FIRST_MS, RETRY_MAX_MS) : undefined
+/** The deadline applies only to the first attempt, because a run may fail or be interrupted long after it. */
+export function isLate(facts: Facts, { tick, deadline }: Pick<AskedTick, 'tick' | 'deadline'>): boolean {
+  const state = runState(facts, { kind: 'tick', tick })
+  return (
+    facts.nowMs >= deadline && (state === 'new' || (state === 'false-start' && facts.record.attempt === 1))
+  )
 }
 
-/** Whether the record shows that nobody has begun `tick`. It says nothing about ticks before `previousTick`. */
-export function wasSkipped(tick: number, record: StoredJob): boolean {
-  return !hasBegun(tick, record) && tick > (record.previousTick ?? -Infinity)
+/** The tick and the trigger that this replica would run next, in that order. Either may be missing, or be over. */
+export function nextRuns(facts: Facts): readonly RunId[] {
+  const [tick, trigger] = [nextTick(facts), nextTrigger(facts)]
+  const runs: RunId[] = []
+  if (tick !== undefined) runs.push({ kind: 'tick', tick })
+  if (trigger !== undefined) runs.push({ kind: 'trigger', tick: trigger })
+  return runs
 }
 
-/** The latest tick that has run, was missed or was paused. */
-export function accountedTick({ tick, pausedTick }: StoredJob): number | null {
-  return pausedTick === undefined ? tick : Math.max(pausedTick, tick ?? -Infinity)
+/** When this replica may begin the next attempt at `run`, in ms since 1970. Infinity if it may not. */
+export function dueAt(facts: Facts, run: RunId): number {
+  const state = runState(facts, run)
+  if (state === 'running' || state === 'over') return Infinity
+  if (state !== 'retry') return -Infinity
+  const { retryAt = Infinity, replica } = runIn(facts.record, run.kind)
+  if (replica !== facts.replica) return retryAt
+  // The head start must not use up the time that is left for the retry.
+  return retryAt + Math.max(0, Math.min(HEAD_START_MS, (retriesEndAt(facts, run) - retryAt) / 2))
 }
 
-/** Whether `a` describes a later moment in the job's life than `b`. Ticks decide first, because 0.3.0 erases triggered runs. */
-export function isNewer(a: StoredJob, b: StoredJob): boolean {
-  return isNewerRun(a, b) || (!isNewerRun(b, a) && isNewerRun(runIn(a, 'trigger'), runIn(b, 'trigger')))
+/** When `run` starts again if it fails now. The delay grows fourfold. Undefined if it gets no retry. */
+export function retryTime(facts: Facts, run: RunId, { failures = 0 }: StoredRun): number | undefined {
+  if (failures >= facts.settings.retries || isStopped(facts.controls, run.kind, run.tick)) return undefined
+  const retryAt = facts.nowMs + exponentialMs(2 * failures + 1, RETRY_FIRST_MS, RETRY_MAX_MS)
+  return retryAt < retriesEndAt(facts, run) ? retryAt : undefined
 }
 
-function isNewerRun(a: StoredRun, b: StoredRun): boolean {
-  if (a.tick !== b.tick) return a.tick !== null && isAfter(a.tick, b)
-  if (a.attempt !== b.attempt) return a.attempt > b.attempt
-  return a.outcome !== 'running' && b.outcome === 'running'
+/** The requests that have had their last attempt. Only the holder of the election can tell. */
+export function finishedTriggers(facts: Facts): readonly number[] {
+  if (facts.timetable === undefined) return []
+  const run = runIn(facts.record, 'trigger')
+  const next = nextTrigger(facts)
+  return triggersIn(facts.controls)
+    .filter(({ id, isTaken }) => isTaken || !isAfter(id, run))
+    .map(({ id }) => id)
+    .filter((tick) => tick !== next || runState(facts, { kind: 'trigger', tick }) === 'over')
+}
+
+function retriesEndAt({ timetable }: Facts, { kind, tick }: RunId): number {
+  return kind === 'tick' && timetable !== undefined ? timetable.next(tick) : Infinity
+}
+
+function isFalseStart({ record, pending }: Facts, { kind, tick }: RunId): boolean {
+  const own = pending.falseStarts.filter((each) => each.kind === kind && each.tick === tick)
+  if (kind === 'trigger' && own.length > TRIGGER_FALSE_STARTS_MAX) return false
+  return own.some(({ token }) => token === runIn(record, kind).token)
+}
+
+/** Unless it has asked for a tick, a job of `cron()` continues with the recorded one until the next is due. */
+function nextTick(facts: Facts): number | undefined {
+  const { record, pending, timetable, settings, nowMs } = facts
+  const { tick } = record
+  if (pending.asked.length > 0) return pending.asked[0]?.tick
+  if (timetable === undefined || tick === null || !hasBegun(tick, record)) return undefined
+  if (isLate(facts, { tick, deadline: tick + settings.catchUpMs })) return undefined
+  return nowMs < timetable.firstOutstanding(record) ? tick : undefined
+}
+
+/** Requests begin in the order of their ids, and a new one ends the retries of the one before. */
+function nextTrigger(facts: Facts): number | undefined {
+  const { record, controls, timetable } = facts
+  if (timetable === undefined) return undefined
+  const run = runIn(record, 'trigger')
+  const requests = triggersIn(controls)
+  const waiting = requests.find(({ id, isTaken }) => !isTaken && isAfter(id, run))?.id
+  if (run.tick === null) return waiting
+  if (runState(facts, { kind: 'trigger', tick: run.tick }) === 'false-start') return run.tick
+  // Otherwise a deploy that turns on `repeat` would revive a run that was interrupted long ago.
+  const isWanted =
+    requests.some(({ id }) => id === run.tick) ||
+    run.retryAt !== undefined ||
+    facts.pending.ends.some(({ kind }) => kind === 'trigger')
+  return waiting ?? (isWanted ? run.tick : undefined)
 }

@@ -1,18 +1,29 @@
 import type { HandoverRequest } from '../contract/backend.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
-import { Attempt, type AttemptEnd } from './attempt.ts'
-import { activePause, isCancelled, withTriggerTaken } from './controls.ts'
+import { Attempt, type AttemptEnd, type JobRun, type JobWork } from './attempt.ts'
+import { isCancelled, withTriggerTaken } from './controls.ts'
+import { withFalseStart, withoutFalseStarts, withUnwrittenEnd } from './facts.ts'
+import type { Facts, Pending, RunId } from './facts.ts'
 import type { JobParts } from './job-parts.ts'
-import type { JobRun, RunRequest } from './run-request.ts'
-import { retryDelayMs } from './run-rules.ts'
+import { mayRepeat, retryTime } from './run-rules.ts'
 import { isTime, runIn, withEnd, withStart, type StoredJob } from './stored-job.ts'
-import type { Timetable } from './timetable.ts'
+import type { TickCall } from './tick-call.ts'
+
+export interface RunRequest extends RunId {
+  readonly work: JobWork
+  /** Undefined for a trigger, and for a retry that `cron()` has found in the record. */
+  readonly call: TickCall | undefined
+}
+
+export interface RunnerHost {
+  facts(): Facts
+  note(change: (pending: Pending) => Pending): void
+}
 
 /** Makes the attempts of one job on this replica, and writes its record. All of that needs the job's election. */
 export class Runner {
-  /** Set by `jobs.cron()`. */
-  timetable: Timetable | undefined
   readonly #parts: JobParts
+  readonly #host: RunnerHost
   /** Writes outlast the job's `close()`, because a tick whose start is recorded still has to run. */
   readonly #writes = new AbortController()
   /** The attempt that holds the election. */
@@ -20,8 +31,9 @@ export class Runner {
   /** Includes abandoned attempts for which `close()` waits. */
   readonly #unfinished = new Set<Attempt>()
 
-  constructor(parts: JobParts) {
+  constructor(parts: JobParts, host: RunnerHost) {
     this.#parts = parts
+    this.#host = host
   }
 
   get run(): JobRun | undefined {
@@ -33,22 +45,21 @@ export class Runner {
    * @throws the store's error if a write fails
    */
   async attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
-    const { backend, record: stored, settings } = this.#parts
+    const { backend, settings } = this.#parts
     const started = await this.#recordStart(request, record, leadership)
     if (!leadership.isValid()) return
-    request.falseStarts.clear()
+    this.#host.note((pending) => withoutFalseStarts(pending, request.kind))
     const { attempt: number } = runIn(started, request.kind)
-    const attempt = new Attempt(request, number, leadership, settings, backend.env.clock)
+    const isOpaque = request.call?.plan.source === 'node-cron'
+    const attempt = new Attempt({ ...request, isOpaque }, number, leadership, settings, backend.env.clock)
     this.#attempt = attempt
     this.#unfinished.add(attempt)
     void attempt.over.then(() => this.#unfinished.delete(attempt))
     try {
       this.stopCancelled()
-      const end = await attempt.execute((failure) => this.#parts.reports.workFailed(failure))
-      const ended = this.#end(request, started, end)
-      // If this write fails, the next turn delivers the outcome.
-      stored.remember(ended)
-      await this.write(ended, leadership)
+      const ending = attempt.execute((failure) => this.#parts.reports.workFailed(failure))
+      if (request.call !== undefined) request.call.attempt = attempt.result
+      await this.write(this.#end(request, started, await ending), leadership)
     } finally {
       attempt.allowRelease()
       this.#attempt = undefined
@@ -56,15 +67,19 @@ export class Runner {
   }
 
   async write(record: StoredJob, { token }: HeldLeadership): Promise<void> {
-    await this.#parts.record.write(this.timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
-    this.#parts.retryRule.succeeded()
-    this.#parts.reports.seen(record)
+    const { record: stored, retryRule, reports } = this.#parts
+    const missed = record.counts.missed - stored.newest.counts.missed
+    const { timetable } = this.#host.facts()
+    await stored.write(timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
+    retryRule.succeeded()
+    if (missed > 0) reports.countMissed(missed)
+    reports.seen(record)
   }
 
   stopCancelled(): void {
     const controls = this.#parts.controls.of(this.#parts.job)
     for (const attempt of this.#unfinished)
-      if (isCancelled(controls, attempt.request.kind, attempt.request.tick)) attempt.stop('cancelled')
+      if (isCancelled(controls, attempt.plan.kind, attempt.plan.tick)) attempt.stop('cancelled')
   }
 
   /** Answers `mandate resign`, `mandate transfer` and `mandate drain`. */
@@ -103,31 +118,27 @@ export class Runner {
       { tick, replica: leadership.candidateId, token, startedAt, timeoutAt },
       kind,
     )
-    request.falseStarts.add(token)
+    this.#host.note((pending) => withFalseStart(pending, request, token))
     await this.write(started, leadership)
     if (kind === 'trigger') await controls.update((all) => withTriggerTaken(all, tick), leadership.signal)
     return started
   }
 
   /** Failures are reported before they are written, so that a crash in between cannot hide them. */
-  #end(request: RunRequest, started: StoredJob, end: AttemptEnd): StoredJob {
+  #end(request: RunRequest, started: StoredJob, found: AttemptEnd): StoredJob {
     const { reports, settings } = this.#parts
-    const retryAt = end.mayRetry ? this.#retryAt(request, started) : undefined
-    const ended = withEnd(started, { ...end, retryAt }, request.kind)
-    reports.ended(runIn(ended, request.kind), request.kind, settings.repeats)
+    const { kind, call } = request
+    const retryAt = found.ifRetried && retryTime(this.#host.facts(), request, runIn(started, kind))
+    const end = retryAt === undefined ? found : { ...found, ...found.ifRetried, retryAt }
+    // If the write fails, or meets a standby's guess, the next decision delivers the outcome.
+    this.#host.note((pending) => withUnwrittenEnd(pending, { kind, started, end }))
+    const ended = withEnd(started, end, kind)
+    const run = runIn(ended, kind)
+    if (call !== undefined) call.retriedAttempt = retryAt === undefined ? undefined : run.attempt
+    reports.send({ is: 'ended', kind, run, willRepeat: settings.repeats && mayRepeat(run) }, ended)
     // The caller of `run()` gets the error of the last attempt.
-    const isThrown = request.plan.source === 'run' && retryAt === undefined
+    const isThrown = call?.plan.source === 'run' && retryAt === undefined
     if (end.failure !== undefined && !isThrown) reports.workFailed(end.failure)
     return ended
-  }
-
-  #retryAt({ kind, tick, plan }: RunRequest, started: StoredJob): number | undefined {
-    const { backend, controls, job, settings } = this.#parts
-    const delayMs = retryDelayMs(runIn(started, kind), settings.retries)
-    if (delayMs === undefined || plan.source === 'node-cron') return undefined
-    const retryAt = backend.env.clock.wallMs() + delayMs
-    if (kind === 'trigger') return retryAt
-    const isPaused = activePause(controls.of(job)) !== undefined
-    return isPaused || retryAt >= (this.timetable?.next(tick) ?? Infinity) ? undefined : retryAt
   }
 }

@@ -1,99 +1,75 @@
+/** The part of `decide()` that accounts for the ticks that did not run. Each is either paused, or reported as missed. */
 import { activePause, wasPaused } from './controls.ts'
-import type { JobParts } from './job-parts.ts'
-import type { MissReason } from './reports.ts'
-import { accountedTick, wasSkipped } from './run-rules.ts'
-import { withMissed, withPaused, type StoredJob } from './stored-job.ts'
-import type { Timetable } from './timetable.ts'
+import type { Draft, Facts, MissReason, Report } from './facts.ts'
+import { accountedTick, hasBegun, withMissed, withPaused, type StoredJob } from './stored-job.ts'
 
 const KEPT_MAX = 1000
 /** No ordinary clock skew explains a recorded tick that is this far ahead. */
 const SKEW_MAX_MS = 3_600_000
 
-/** Accounts for the ticks of one job that did not run: each is either paused, or reported as missed. */
-export class SkippedTicks {
-  readonly #parts: JobParts
-  readonly #timetable: () => Timetable | undefined
-  /** Ticks that were paused or reported, and have yet to be entered in the record. */
-  readonly #unrecorded = new Map<number, 'paused' | 'missed'>()
-  /** Ticks that this replica gave up while it could not read the record. Another replica may have run them. */
-  readonly #unconfirmed = new Set<number>()
+/** Whether the job was paused at any time at which `tick` could have begun. */
+export function isPaused({ controls, timetable, settings }: Facts, tick: number): boolean {
+  if (controls.length === 0) return false
+  // `run()` may ask for a tick at any time after it.
+  if (timetable === undefined)
+    return activePause(controls) !== undefined || wasPaused(controls, tick, tick + 1)
+  return wasPaused(controls, tick, Math.min(tick + settings.catchUpMs, timetable.next(tick)))
+}
 
-  constructor(parts: JobParts, timetable: () => Timetable | undefined) {
-    this.#parts = parts
-    this.#timetable = timetable
-  }
+/** This replica will not begin `tick`. Another one may have, so the verdict waits for a fresh record. */
+export function giveUp(draft: Draft, tick: number, why: MissReason): Draft {
+  const { view, pending } = draft
+  if (view === 'held' || view === 'read') return skip(draft, tick, why)
+  const reason = view === 'remembered' && why === 'superseded' ? why : 'unreachable'
+  const givenUp = [...pending.givenUp, { tick, reason } as const].slice(-KEPT_MAX)
+  return { ...draft, pending: { ...pending, givenUp } }
+}
 
-  /** Whether the record has to be brought up to date. */
-  get isPending(): boolean {
-    return this.#unrecorded.size + this.#unconfirmed.size > 0
-  }
+/** Counts `tick` as paused or missed, but only if the record shows that nobody has begun it. */
+export function skip(draft: Draft, tick: number, reason: MissReason): Draft {
+  const { record, pending, nowMs } = draft
+  const isBlocked = (record.tick ?? tick) > Math.max(tick, nowMs + SKEW_MAX_MS)
+  // The record says nothing about the ticks before `previousTick`.
+  const wasSkipped = !hasBegun(tick, record) && tick > (record.previousTick ?? -Infinity)
+  if (!isBlocked && !wasSkipped) return draft
+  const as = tick === record.pausedTick || isPaused(draft, tick) ? 'paused' : 'missed'
+  const skipped = [...pending.skipped, { tick, as } as const].slice(-KEPT_MAX)
+  const missed: Report[] =
+    as === 'missed' ? [{ is: 'missed', ticks: [tick], reason: isBlocked ? 'future' : reason }] : []
+  return { ...draft, pending: { ...pending, skipped }, reports: [...draft.reports, ...missed] }
+}
 
-  /** Whether the job was paused at any time at which `tick` could have begun. */
-  isPaused(tick: number): boolean {
-    const controls = this.#parts.controls.of(this.#parts.job)
-    if (controls.length === 0) return false
-    const next = this.#timetable()?.next(tick)
-    // `run()` may ask for a tick at any time after it.
-    if (next === undefined) return activePause(controls) !== undefined || wasPaused(controls, tick, tick + 1)
-    return wasPaused(controls, tick, Math.min(tick + this.#parts.settings.catchUpMs, next))
+/** Enters the skipped ticks before the one that waits in the record, and reports those for which no replica has asked. */
+export function enterSkipped(draft: Draft): Draft {
+  const { record, pending, timetable } = draft
+  const waiting = pending.asked.find(({ tick }) => isUnaccounted(tick, record))?.tick
+  // A tick that this replica has given up keeps its verdict, even if the controls have changed since.
+  const verdicts = new Map(
+    pending.skipped.filter(({ tick }) => isUnaccounted(tick, record)).map(({ tick, as }) => [tick, as]),
+  )
+  const outstanding = timetable?.outstandingBefore(waiting ?? Math.max(...verdicts.keys()), record) ?? []
+  const absent = outstanding.filter((tick) => !verdicts.has(tick))
+  for (const tick of absent) verdicts.set(tick, isPaused(draft, tick) ? 'paused' : 'missed')
+  const isMissed = (tick: number): boolean => verdicts.get(tick) === 'missed'
+  const ticks = [...verdicts.keys()].filter((tick) => tick < (waiting ?? Infinity)).toSorted((a, b) => a - b)
+  const [missed, pausedTick] = [ticks.filter(isMissed), ticks.findLast((tick) => !isMissed(tick))]
+  const paused = pausedTick === undefined ? record : withPaused(record, pausedTick)
+  return {
+    ...draft,
+    record: missed.length === 0 ? paused : withMissed(paused, missed),
+    pending: { ...pending, skipped: [...verdicts].map(([tick, as]) => ({ tick, as })) },
+    reports: [...draft.reports, ...(absent.some(isMissed) ? absences(outstanding, isMissed) : [])],
   }
+}
 
-  /** This replica will not begin `tick`. That makes it a missed tick only if the record shows that nobody else has. */
-  giveUp(tick: number, reason: MissReason | 'unknown'): void {
-    const { backend, record: stored, reports } = this.#parts
-    const record = stored.newest
-    const hasRoom = this.#unrecorded.size + this.#unconfirmed.size < KEPT_MAX
-    if (reason === 'unknown') return void (hasRoom && this.#unconfirmed.add(tick))
-    const isBlocked = (record.tick ?? tick) > Math.max(tick, backend.env.clock.wallMs() + SKEW_MAX_MS)
-    if (!isBlocked && !wasSkipped(tick, record)) return
-    const isPaused = tick === record.pausedTick || this.isPaused(tick)
-    if (!isPaused) reports.missed([tick], isBlocked ? 'future' : reason, record)
-    if (hasRoom && isUnaccounted(tick, record)) this.#unrecorded.set(tick, isPaused ? 'paused' : 'missed')
+/** A report names the first and the last tick of a series, so a pause splits it. */
+function absences(outstanding: readonly number[], isMissed: (tick: number) => boolean): Report[] {
+  const series: number[][] = [[]]
+  for (const tick of outstanding) {
+    if (isMissed(tick)) series.at(-1)!.push(tick)
+    else series.push([])
   }
-
-  /** Call it after reading the record under the election. */
-  confirm(): void {
-    const ticks = [...this.#unconfirmed]
-    this.#unconfirmed.clear()
-    for (const tick of ticks) this.giveUp(tick, 'unreachable')
-  }
-
-  /** Enters the skipped ticks before `beforeTick` in the record, and reports those for which no replica has asked. */
-  enterIn(record: StoredJob, beforeTick = Infinity): StoredJob {
-    const { reports } = this.#parts
-    const known = [...this.#unrecorded.keys()].filter(
-      (tick) => isUnaccounted(tick, record) && tick < beforeTick,
-    )
-    const endTick = beforeTick === Infinity ? Math.max(...known) : beforeTick
-    const outstanding = this.#timetable()?.outstandingBefore(endTick, record) ?? []
-    const ticks = [...new Set([...known, ...outstanding])].toSorted((a, b) => a - b)
-    const missed = ticks.filter((tick) => !this.#countsAsPaused(tick))
-    const pausedTick = ticks.findLast((tick) => this.#countsAsPaused(tick))
-    if (missed.some((tick) => !this.#unrecorded.has(tick))) this.#reportAbsent(outstanding)
-    this.#unrecorded.clear()
-    const entered = pausedTick === undefined ? record : withPaused(record, pausedTick)
-    if (missed.length === 0) return entered
-    reports.counted('missed', missed.length)
-    return withMissed(entered, missed)
-  }
-
-  /** A tick that this replica has given up keeps its verdict, even if the controls have changed since. */
-  #countsAsPaused(tick: number): boolean {
-    const verdict = this.#unrecorded.get(tick)
-    return verdict === undefined ? this.isPaused(tick) : verdict === 'paused'
-  }
-
-  /** A report names the first and the last tick of a series, so a pause splits it. */
-  #reportAbsent(ticks: readonly number[]): void {
-    let series: number[] = []
-    for (const tick of [...ticks, undefined]) {
-      if (tick !== undefined && !this.#countsAsPaused(tick)) series.push(tick)
-      else {
-        this.#parts.reports.missed(series, 'absent')
-        series = []
-      }
-    }
-  }
+  return series.filter(({ length }) => length > 0).map((ticks) => ({ is: 'missed', ticks, reason: 'absent' }))
 }
 
 function isUnaccounted(tick: number, record: StoredJob): boolean {

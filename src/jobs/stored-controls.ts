@@ -5,7 +5,7 @@ import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { asSeenAt, controlsText, NO_CONTROLS, parseControls } from './controls.ts'
 import type { Control, Controls, JobControls } from './controls.ts'
-import { CLOSE_MS, coalesced, type MemoBackend } from './memos.ts'
+import { CLOSE_MS, type MemoBackend } from './memos.ts'
 import { controlsElection } from './names.ts'
 import { SharedMemo } from './shared-memo.ts'
 
@@ -49,6 +49,7 @@ export class StoredControls {
   #failure: OngoingFailure | undefined
   /** When a record could first be read although the controls never could, on the monotonic clock. */
   #unreadSinceMs: number | undefined
+  #reading: Promise<void> | undefined
   #polling: Promise<void> | undefined
   #hasAdvised = false
 
@@ -72,19 +73,15 @@ export class StoredControls {
     this.#polling ??= this.#poll()
   }
 
+  /** If so, `refresh()` shares a request that has been sent already. */
+  get isBeingRead(): boolean {
+    return this.#reading !== undefined
+  }
+
   /** Brings the copy up to date. If the store denies access, the copy stays as it is. */
-  readonly refresh: () => Promise<void> = coalesced(async () => {
-    const before = this.#text
-    try {
-      const text = await this.#backend.memo.read(this.#election, this.#closed)
-      // A write of this process may have overtaken the read.
-      if (this.#text === before) this.#see(text)
-      this.#failure = undefined
-    } catch (error) {
-      this.#failure = { error, since: this.#failure?.since ?? this.#backend.env.clock.wallMs() }
-      if (!this.#isDenied) throw error
-    }
-  })
+  refresh(): Promise<void> {
+    return (this.#reading ??= this.#read().finally(() => (this.#reading = undefined)))
+  }
 
   /** Like `refresh()`, but also learns from a `reading` of the same store whether a failure is an outage. */
   async refreshBeside(reading: Promise<unknown>): Promise<void> {
@@ -133,6 +130,19 @@ export class StoredControls {
     if (isRefusal(this.#failure.error)) return true
     const unreadMs = this.#backend.env.clock.monotonicMs() - (this.#unreadSinceMs ?? Infinity)
     return this.#text === undefined && unreadMs >= FIRST_READ_MS
+  }
+
+  async #read(): Promise<void> {
+    const before = this.#text
+    try {
+      const text = await this.#backend.memo.read(this.#election, this.#closed)
+      // A write of this process may have overtaken the read.
+      if (this.#text === before) this.#see(text)
+      this.#failure = undefined
+    } catch (error) {
+      this.#failure = { error, since: this.#failure?.since ?? this.#backend.env.clock.wallMs() }
+      if (!this.#isDenied) throw error
+    }
   }
 
   async #poll(): Promise<void> {

@@ -134,6 +134,33 @@ export function openKind(record: StoredJob): RunKind | undefined {
   return RUN_KINDS.find((kind) => runIn(record, kind).outcome === 'running')
 }
 
+export function isAfter(tick: number, run: StoredRun): boolean {
+  return run.tick === null || tick > run.tick
+}
+
+export function hasBegun(tick: number, run: StoredRun): boolean {
+  return tick === run.tick && run.attempt > 0
+}
+
+/** Whether another replica has recorded the run as interrupted, because it found the run open. */
+export function isGuess({ outcome, endedAt }: StoredRun): boolean {
+  return outcome === 'interrupted' && endedAt === null
+}
+
+/** The latest tick that has run, was missed or was paused. */
+export function accountedTick({ tick, pausedTick }: StoredJob): number | null {
+  return pausedTick === undefined ? tick : Math.max(pausedTick, tick ?? -Infinity)
+}
+
+/** The attempts at `tick` that the record still shows. */
+export function attemptsAt(record: StoredJob, tick: number): Pick<StoredRun, 'replica' | 'attempt'>[] {
+  const rows = (record.history ?? []).filter((row) => row[0] === tick && row[7] === 'tick')
+  return [
+    ...(record.tick === tick ? [record] : []),
+    ...rows.map(([, , replica, attempt]) => ({ replica, attempt })),
+  ]
+}
+
 export function withStart(record: StoredJob, start: RunStart, kind: RunKind = 'tick'): StoredJob {
   const before = runIn(record, kind)
   const { attempt, failures, handovers } = start.tick === before.tick ? before : NO_RUN
@@ -169,6 +196,25 @@ export function withEnd(record: StoredJob, end: RunEnd, kind: RunKind = 'tick'):
   return { ...(awaitsRetry ? withoutFurtherAttempts(counted, other) : counted), lastSuccessAt: endedAt }
 }
 
+/**
+ * Ends the run that was open in `started`, if `record` still shows it as open, or as a guess with no run after it. The
+ * guess stays in `counts`, which never fall. Otherwise it returns `record` itself.
+ */
+export function withLateEnd(record: StoredJob, started: StoredJob, end: RunEnd, kind: RunKind): StoredJob {
+  const run = runIn(record, kind)
+  if (run.token !== runIn(started, kind).token) return record
+  const isOver = run.isFinal === true || (kind === 'tick' && accountedTick(record) !== run.tick)
+  const late = isOver ? { ...end, retryAt: undefined } : end
+  if (run.outcome === 'running') return withEnd(record, late, kind)
+  const isLatest = openKind(record) === undefined && runsEndedIn(record) === runsEndedIn(started) + 1
+  if (!isGuess(run) || !isLatest || end.endedAt === null) return record
+  const history = record.history?.filter(
+    (row) => row[0] !== run.tick || row[3] !== run.attempt || row[7] !== kind,
+  )
+  const ended = withEnd({ ...record, history }, late, kind)
+  return end.outcome === 'interrupted' ? { ...ended, counts: record.counts } : ended
+}
+
 export function withoutFurtherAttempts(record: StoredJob, kind: RunKind): StoredJob {
   return withChange(record, kind, { retryAt: undefined, isFinal: true })
 }
@@ -188,6 +234,10 @@ export function withPaused(record: StoredJob, pausedTick: number): StoredJob {
 /** In ms. Null unless the run has a known start and end. */
 export function durationOf({ startedAt, endedAt }: Pick<StoredRun, 'startedAt' | 'endedAt'>): number | null {
   return startedAt === null || endedAt === null ? null : Math.max(0, endedAt - startedAt)
+}
+
+function runsEndedIn({ counts }: StoredJob): number {
+  return counts.succeeded + counts.failed + counts.ended + counts.interrupted
 }
 
 function withChange(record: StoredJob, kind: RunKind, change: Partial<StoredRun>): StoredJob {

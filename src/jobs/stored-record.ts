@@ -1,7 +1,6 @@
 import { MandateError } from '../errors.ts'
 import { writeMemo, type MemoBackend } from './memos.ts'
-import { isNewer } from './run-rules.ts'
-import { emptyRecord, parseRecord, type StoredJob } from './stored-job.ts'
+import { emptyRecord, isAfter, parseRecord, runIn, type StoredJob, type StoredRun } from './stored-job.ts'
 
 /** One job's record in the store, and the newest version of it that this process has seen. */
 export class StoredRecord {
@@ -10,6 +9,8 @@ export class StoredRecord {
   #newest: StoredJob
   /** The stored text, as of the last `open()` or `write()`. */
   #text: string | null = null
+  /** Counts the calls of `open()` and `write()` that have completed. */
+  #version = 0
 
   constructor(backend: MemoBackend, election: string, job: string) {
     this.#backend = backend
@@ -33,12 +34,16 @@ export class StoredRecord {
   }
 
   async read(signal: AbortSignal): Promise<StoredJob> {
-    return this.remember(parseRecord(await this.#backend.memo.read(this.#election, { signal })))
+    const version = this.#version
+    const text = await this.#backend.memo.read(this.#election, { signal })
+    // A slow answer must not undo what this process has read or written under the election meanwhile.
+    return version === this.#version ? this.remember(parseRecord(text)) : this.#newest
   }
 
   /** Reads the record in order to change it. Call it after winning the election. */
   async open(signal: AbortSignal): Promise<StoredJob> {
     this.#text = await this.#backend.memo.read(this.#election, { signal })
+    this.#version++
     const record = parseRecord(this.#text)
     if (record === undefined && this.#text !== null) this.#reportDamage()
     return this.remember(record)
@@ -49,6 +54,7 @@ export class StoredRecord {
     if (to !== this.#text)
       await writeMemo(this.#backend, this.#election, { from: this.#text, to, token }, signal)
     this.#text = to
+    this.#version++
     this.remember(record)
   }
 
@@ -61,4 +67,15 @@ export class StoredRecord {
       error: new MandateError('DATA_CORRUPT', message, details),
     })
   }
+}
+
+/** Whether `a` describes a later moment in the job's life than `b`. Ticks decide first, because 0.3.0 erases triggered runs. */
+function isNewer(a: StoredJob, b: StoredJob): boolean {
+  return isNewerRun(a, b) || (!isNewerRun(b, a) && isNewerRun(runIn(a, 'trigger'), runIn(b, 'trigger')))
+}
+
+function isNewerRun(a: StoredRun, b: StoredRun): boolean {
+  if (a.tick !== b.tick) return a.tick !== null && isAfter(a.tick, b)
+  if (a.attempt !== b.attempt) return a.attempt > b.attempt
+  return a.outcome !== 'running' && b.outcome === 'running'
 }

@@ -1,6 +1,5 @@
 /** Works out from a job's times and its record which ticks are outstanding. */
-import { accountedTick } from './run-rules.ts'
-import type { StoredJob } from './stored-job.ts'
+import { accountedTick, type StoredJob } from './stored-job.ts'
 
 /** Returns the first tick after a time, or Infinity if there is none. Ticks are at least a second apart. */
 export type NextTick = (afterMs: number) => number
@@ -53,8 +52,10 @@ export class Timetable {
     return ticks
   }
 
+  /** Returns `record` itself if it has the right one. */
   withNextTick(record: StoredJob): StoredJob {
-    const nextTick = this.firstOutstanding(record)
-    return { ...record, nextTick: nextTick === Infinity ? null : nextTick }
+    const outstanding = this.firstOutstanding(record)
+    const nextTick = outstanding === Infinity ? null : outstanding
+    return nextTick === record.nextTick ? record : { ...record, nextTick }
   }
 }

@@ -47,6 +47,11 @@ export interface ChannelMessages {
     readonly outcome: string
     readonly count: number
     readonly durationMs: number | null
+    /**
+     * When a failed run will start again, in ms since 1970, or null if it has failed for good. A later tick, a pause or a
+     * cancellation can still withdraw that retry.
+     */
+    readonly retryAt: number | null
   }
   /** This replica has seen the record of a job. The time is in ms since 1970. */
   'mandate:job-record': AboutJob & { readonly lastSuccessAt: number | null }

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { controlsText, NO_CONTROLS, withPause, withResumption } from '../../src/jobs/controls.ts'
+import { deferred } from '../../src/waiting/deferred.ts'
 import {
   DAY_MS,
   failing,
@@ -122,6 +123,28 @@ describe('trigger()', () => {
     expect(world.runs).toHaveLength(1)
   })
 
+  test('does not run again on a replica whose poll was under way while it ran', async () => {
+    const world = testWorld()
+    const [a, b] = ['a', 'b'].map((id) => startNightly(world, id)) as [Replica, Replica]
+    await world.pass(100)
+    b.pause()
+    await world.settle(world.start('operator').jobs.trigger('report'))
+    const answered = deferred<void>()
+    const { read } = a.backend.memo!
+    vi.spyOn(a.backend.memo!, 'read').mockImplementationOnce((name, o) =>
+      read(name, o).finally(() => answered.promise),
+    )
+    await world.pass(POLL_MS)
+    b.resume()
+    await world.pass(100)
+    eraseAsOldRelease(world, START - 1)
+    const running = a.jobs.run('report', START, () => 'ran')
+    await world.pass(100)
+    answered.resolve()
+    expect(await world.settle(running, 100)).toBe('ran')
+    expect(world.runs).toMatchObject([{ replica: 'b' }])
+  })
+
   test('waits for a replica, unless it is cancelled', async () => {
     const world = testWorld()
     const a = startNightly(world, 'a')
@@ -186,6 +209,15 @@ describe('pause()', () => {
     await world.settle(a.jobs.trigger('report'))
     await world.pass(MINUTE_MS)
     expect(world.runs.map(({ attempt }) => attempt)).toEqual([1, 1, 2])
+  })
+
+  test('ends the retries of a run that was triggered before it', async () => {
+    const world = testWorld()
+    const a = startNightly(world, 'a', failing(), { retries: 3 })
+    await world.settle(a.jobs.trigger('report'), 1000)
+    await world.settle(a.jobs.pause('report'))
+    await world.pass(5 * MINUTE_MS)
+    expect(await recordIn(world, a)).toMatchObject({ outcome: 'failed', attempt: 1, retryAt: null })
   })
 
   test('keeps an interrupted run from being repeated, even after resume()', async () => {

@@ -1,4 +1,7 @@
-import { describe, expect, test } from 'vitest'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { describe, expect, onTestFinished, test } from 'vitest'
+import type { JobRun } from '../../src/jobs/index.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import {
   DAY_MS,
   failing,
@@ -9,7 +12,7 @@ import {
   THREE,
   worldBeforeThree,
 } from './nightly.ts'
-import { MINUTE_MS, START, testWorld } from './replicas.ts'
+import { MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
 
 describe('a failed run', () => {
   test('starts again after a growing delay, until its retries are used up', async () => {
@@ -66,8 +69,98 @@ describe('a failed run', () => {
     const world = testWorld()
     const a = world.start('a', { retries: 1 })
     const running = a.jobs.run('report', START, failing()(a))
-    await expect(world.settle(running, 5000)).rejects.toThrow('SMTP error 2')
+    await expect(world.settle(running, 6000)).rejects.toThrow('SMTP error 2')
     expect(world.failures.map(String)).toEqual(['Error: SMTP error 1'])
+  })
+
+  test('of run() resolves once another replica has taken over the retry', async () => {
+    const world = testWorld()
+    const replicas = ['a', 'b'].map((id) => world.start(id, { retries: 1 }))
+    const calls = replicas.map((replica) => replica.jobs.run('report', START, failing()(replica)))
+    expect(await world.settle(Promise.allSettled(calls), 7000)).toMatchObject([
+      { status: 'fulfilled', value: undefined },
+      { status: 'rejected', reason: { message: 'SMTP error 2' } },
+    ])
+  })
+
+  test('of run() settles although close() leaves its retry to the others', async () => {
+    const world = testWorld()
+    const { jobs } = world.start('a', { retries: 1 })
+    const running = jobs.run('report', START, () =>
+      pause(world.clock, 1000).then(() => Promise.reject(new Error('no'))),
+    )
+    running.catch(() => undefined)
+    await world.pass(500)
+    await world.settle(jobs.close(), 500)
+    await expect(world.settle(running)).rejects.toThrow('no')
+  })
+
+  test('goes to another replica, even if the clock of the one that failed is ahead', async () => {
+    const world = worldBeforeThree()
+    const [a] = ['a', 'b'].map((id) => startNightly(world, id, failing(1), { retries: 1 }))
+    a!.skewMs = 200
+    await passUntil(world, THREE + MINUTE_MS)
+    expect(world.runs.map(({ replica }) => replica)).toEqual(['a', 'b'])
+  })
+
+  test('says on its channel whether it will be retried', async () => {
+    const world = worldBeforeThree()
+    const messages: unknown[] = []
+    const note = (message: unknown): void => void messages.push(message)
+    subscribe('mandate:job-outcome', note)
+    onTestFinished(() => void unsubscribe('mandate:job-outcome', note))
+    startNightly(world, 'a', failing(), { retries: 1 })
+    await passUntil(world, THREE + MINUTE_MS)
+    expect(messages).toMatchObject([{ retryAt: THREE + 5000 }, { outcome: 'failed', retryAt: null }])
+  })
+})
+
+describe('a run during an outage of the store', () => {
+  /** Replica `a` runs the tick. The store is away for three leases, and `b` reaches it first afterwards. */
+  async function throughOutage(first: (run: JobRun, world: World) => Promise<unknown>, options = {}) {
+    const world = worldBeforeThree()
+    const workOf = (replica: Replica) => async (run: JobRun) => {
+      await replica.work()(run)
+      if (run.attempt === 1) await first(run, world)
+    }
+    const [a, b] = ['a', 'b'].map((id) => startNightly(world, id, workOf, options)) as [Replica, Replica]
+    await passUntil(world, THREE + 1000)
+    for (const { backend } of [a, b]) world.space.disconnect(backend)
+    await world.pass(3 * world.leaseMs)
+    world.space.reconnect(b.backend)
+    await world.pass(world.leaseMs)
+    expect(world.reported('JOB_INTERRUPTED').length).toBeGreaterThan(0)
+    world.space.reconnect(a.backend)
+    await world.pass(world.leaseMs)
+    const { history, counts } = await recordIn(world, b)
+    return { outcomes: history.map(({ outcome }) => outcome).toReversed(), counts }
+  }
+  const returning = (_: JobRun, world: World) => pause(world.clock, 2000)
+  const throwing = (run: JobRun, world: World) =>
+    returning(run, world).then(() => Promise.reject(new Error('no')))
+  const aborting = ({ signal }: JobRun, world: World) => pause(world.clock, DAY_MS, signal)
+  const stopping = (run: JobRun, world: World) => aborting(run, world).catch(() => undefined)
+
+  test("is recorded as the success that it was, in place of a standby's guess", async () => {
+    expect(await throughOutage(returning)).toMatchObject({
+      outcomes: ['succeeded'],
+      counts: { succeeded: 1, interrupted: 1 },
+    })
+  })
+
+  test.each([
+    ['is retried if it threw under its lease', throwing, { retries: 1 }, ['failed', 'succeeded']],
+    ['is retried if it threw for its lost lease', aborting, { retries: 1 }, ['failed', 'succeeded']],
+    ['stays interrupted without a retry', aborting, {}, ['interrupted']],
+    ['stays interrupted if it returned early', stopping, { retries: 1 }, ['interrupted']],
+    [
+      'stays interrupted with `repeat`',
+      aborting,
+      { retries: 1, onInterrupted: 'repeat' },
+      ['interrupted', 'succeeded'],
+    ],
+  ])('%s', async (_, work, options, outcomes) => {
+    expect(await throughOutage(work, options)).toMatchObject({ outcomes })
   })
 })
 
@@ -80,6 +173,30 @@ describe('an interrupted run', () => {
     await world.pass(2 * MINUTE_MS)
     expect(world.runs).toHaveLength(1)
     expect(world.reported('JOB_INTERRUPTED')).toHaveLength(1)
+  })
+
+  test.each([
+    ['close()', (replica: Replica) => replica.jobs.close()],
+    ['resign()', (replica: Replica) => replica.jobs.leadershipOf('report')?.resign()],
+  ])('is not retried after %s', async (_, stop) => {
+    const world = worldBeforeThree()
+    const [, b] = ['a', 'b'].map((id) => startNightly(world, id, slow, { retries: 3, drainMs: 0 }))
+    await passUntil(world, THREE + 1000)
+    void stop(world.runner)
+    await world.pass(MINUTE_MS)
+    expect(await recordIn(world, b!)).toMatchObject({ outcome: 'interrupted', attempt: 1 })
+  })
+
+  test('is not repeated by a replica that its report has closed', async () => {
+    const world = worldBeforeThree()
+    const [a, b] = ['a', 'b'].map((id) => startNightly(world, id, slow, { onInterrupted: 'repeat' }))
+    await passUntil(world, THREE + 1000)
+    const close = (): void => void b!.jobs.close()
+    subscribe('mandate:job-outcome', close)
+    onTestFinished(() => void unsubscribe('mandate:job-outcome', close))
+    a!.kill()
+    await world.pass(MINUTE_MS)
+    expect([b!.jobs.state.type, world.runs.length]).toEqual(['closed', 1])
   })
 
   test("with 'repeat' outlasts any number of closing replicas, and still stops after three crashes", async () => {

@@ -8,6 +8,7 @@ import { otherExclusivity } from '../embedded/refusals.ts'
 import type { Bid, NamedRow, Release, SessionIdentity } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 import { RowReader } from './row-reader.ts'
+import { leaderIn } from './snapshot.ts'
 import { hasStandby, StandbyRow } from './standbys.ts'
 
 /** The part of its session that a campaign needs. */
@@ -171,9 +172,11 @@ export class Campaign {
   }
 
   /** Tokens only increase, so a lower one means that the leader's row was deleted or restored. */
-  #compareWithLast({ token, lease }: NamedRow): void {
+  #compareWithLast(row: NamedRow): void {
+    const { token, lease } = row
     const last = this.#lastLeader
     if (last !== undefined && token < last.token) this.#host.history.lostWrites(last.seenAtMs)
+    if (last !== undefined && token > last.token && lease !== null) this.claim.rivalIsAlive?.(leaderIn(row))
     this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#host.env.clock.monotonicMs() }
   }
 

@@ -69,7 +69,7 @@ export interface Claim extends CandidacyRequest {
    * Reports that the candidate is waiting for another leadership to end. Call it in each `acquire` that has to wait.
    */
   waiting(): void
-  /** Only with `expiry: 'observed'`: another leader has written its record since this claim first read it. */
+  /** Another leader has won or renewed since this claim first read the election. Only `expiry: 'observed'` requires it. */
   rivalIsAlive?(leader: LeaderRecord): void
   /**
    * The store took the election away while the session lives. May be called in the same turn in which `acquire`

@@ -1,0 +1,275 @@
+import { describe, expect, test } from 'vitest'
+import type { Control } from './controls.ts'
+import { decide } from './decide.ts'
+import { NOTHING_PENDING, type Facts, type Pending } from './facts.ts'
+import { defaultSettings, type JobSettings } from './options.ts'
+import { emptyRecord, openKind, runIn, withEnd, withoutFurtherAttempts, withStart } from './stored-job.ts'
+import type { RunEnd, RunKind, StoredJob } from './stored-job.ts'
+import { Timetable } from './timetable.ts'
+
+/** The job runs every 100 s. Most rows are about its tick at 100 s, and are decided at 110 s by the replica `me`. */
+const timetable = new Timetable((afterMs) => (Math.floor(afterMs / 100_000) + 1) * 100_000, 0)
+const TICK = 100_000
+const TRIGGER = 90_000
+const GUESS: RunEnd = { outcome: 'interrupted', endedAt: null }
+const SUCCESS: RunEnd = { outcome: 'succeeded', endedAt: 101_000 }
+const failure = (retryAt?: number): RunEnd => ({ outcome: 'failed', endedAt: 101_000, error: 'no', retryAt })
+
+function started(kind: RunKind, replica: string, before: StoredJob = emptyRecord('report')): StoredJob {
+  const tick = kind === 'tick' ? TICK : TRIGGER
+  return withStart(before, { tick, replica, token: `${replica}'s ${kind}`, startedAt: TICK }, kind)
+}
+
+const ended = (kind: RunKind, replica: string, end: RunEnd, before?: StoredJob): StoredJob =>
+  withEnd(started(kind, replica, before), end, kind)
+const asked = (tick = TICK, deadline = tick + 50_000) => [{ tick, deadline, askedAtMs: tick }]
+const trigger = (isTaken: boolean, id = TRIGGER): Control => ({ type: 'trigger', job: 'report', id, isTaken })
+const pause: Control = { type: 'pause', job: 'report', from: 95_000 }
+const cancel: Control = { type: 'cancel', job: 'report', id: 105_000, tick: TICK }
+const falseStart = (kind: RunKind) => [
+  { kind, tick: kind === 'tick' ? TICK : TRIGGER, token: `me's ${kind}` },
+]
+const unwritten = (kind: RunKind, end: RunEnd) => [{ kind, started: started(kind, 'me'), end }]
+
+interface Given
+  extends Partial<Omit<Facts, 'pending' | 'settings'>>, Partial<Pending>, Partial<JobSettings> {}
+
+function factsOf(given: Given): Facts {
+  const { record = emptyRecord('report'), controls = [], view = 'held', nowMs = 110_000 } = given
+  const { asked: ticks = [], givenUp = [], skipped = [], falseStarts = [], ends = [] } = given
+  return {
+    record: timetable.withNextTick(record),
+    controls,
+    pending: { ...NOTHING_PENDING, asked: ticks, givenUp, skipped, falseStarts, ends },
+    view,
+    nowMs,
+    settings: { ...defaultSettings(10_000), repeats: given.repeats ?? false, retries: given.retries ?? 0 },
+    timetable: 'timetable' in given ? given.timetable : timetable,
+    replica: 'me',
+  }
+}
+
+/** A decision in words: what it reports, what it changes in the record, its step, and when it looks again, in seconds. */
+function summary(given: Given): string {
+  const facts = factsOf(given)
+  const { reports, step, lookAtMs } = decide(facts)
+  const stateOf = (record: StoredJob, kind: RunKind): string => {
+    const { outcome, retryAt, isFinal } = runIn(record, kind)
+    const paused = kind === 'tick' && record.pausedTick !== undefined && 'paused'
+    return [kind, outcome, retryAt && 'with retry', isFinal && 'for good', paused].filter(Boolean).join(' ')
+  }
+  const changes = (['tick', 'trigger'] as const)
+    .filter((kind) => step.is === 'write' && stateOf(step.record, kind) !== stateOf(facts.record, kind))
+    .map((kind) => step.is === 'write' && `record ${stateOf(step.record, kind)}`)
+  return [
+    ...reports.map((report) => `report ${report.is === 'missed' ? report.reason : report.run.outcome}`),
+    ...changes,
+    step.is === 'write' ? step.begin && `begin ${step.begin.kind} ${step.begin.tick / 1000}` : step.is,
+    lookAtMs !== Infinity && `look at ${lookAtMs / 1000}`,
+  ]
+    .filter(Boolean)
+    .join(', ')
+}
+
+function table(rows: Record<string, readonly [Given, string]>): void {
+  test.each(Object.entries(rows))('%s', (_, [given, expected]) => expect(summary(given)).toBe(expected))
+}
+
+describe('a tick', () => {
+  const later = withStart(emptyRecord('report'), { tick: 200_000, replica: 'b', token: '1', startedAt: 1 })
+  table({
+    'needs the election': [{ asked: asked(), view: 'remembered' }, 'campaign, look at 115'],
+    'begins under the election': [{ asked: asked() }, 'begin tick 100, look at 115'],
+    'does not begin again': [{ asked: asked(), record: ended('tick', 'b', SUCCESS) }, ''],
+    'does not begin after a later one': [
+      { asked: asked(), record: withEnd(later, SUCCESS) },
+      'report superseded',
+    ],
+    'is missed after its deadline': [{ asked: asked(TICK, 105_000) }, 'report late, record tick missed'],
+    'is not called missed while the record cannot be read': [
+      { asked: asked(TICK, 105_000), view: 'unreadable' },
+      'campaign',
+    ],
+    'that was given up is missed once the record shows that nobody ran it': [
+      { givenUp: [{ tick: TICK, reason: 'unreachable' }] },
+      'report unreachable, record tick missed',
+    ],
+    'that was given up is forgotten if another replica ran it': [
+      { givenUp: [{ tick: TICK, reason: 'unreachable' }], record: ended('tick', 'b', SUCCESS), view: 'read' },
+      'rest',
+    ],
+    'gives way to a later one, and is looked up at once': [
+      { asked: [...asked(), ...asked(200_000)], nowMs: 200_000, view: 'remembered' },
+      'campaign, look at 200',
+    ],
+    'for which nobody asked is reported before the next one begins': [
+      { asked: asked(200_000), nowMs: 200_000 },
+      'report absent, record tick missed, begin tick 200, look at 201',
+    ],
+    'is skipped during a pause': [{ asked: asked(), controls: [pause] }, 'record tick paused'],
+    'is not given up for a pause that may have ended': [
+      { asked: asked(), controls: [pause], view: 'remembered' },
+      'campaign, look at 115',
+    ],
+  })
+})
+
+describe("another replica's run", () => {
+  const record = started('tick', 'b')
+  table({
+    'gets a standby': [{ record, asked: asked(), view: 'read' }, 'campaign'],
+    'lets the standby leave when it has ended': [{ record: withEnd(record, SUCCESS), view: 'read' }, 'rest'],
+    'was interrupted if it is open under our election': [
+      { record },
+      'report interrupted, record tick interrupted',
+    ],
+    'is repeated on request': [
+      { record, repeats: true },
+      'report interrupted, record tick interrupted, begin tick 100',
+    ],
+    'is not repeated once the next tick is due': [
+      { record: withEnd(record, GUESS), repeats: true, nowMs: 200_000 },
+      '',
+    ],
+    'is not repeated after a cancellation': [
+      { record, repeats: true, controls: [cancel] },
+      'report interrupted, record tick interrupted for good',
+    ],
+    'is not repeated after the cancellation is gone': [
+      { record: withoutFurtherAttempts(withEnd(record, GUESS), 'tick'), repeats: true },
+      '',
+    ],
+    'is looked at again if its replica may still deliver a retry': [
+      { record: withEnd(record, GUESS), retries: 1, view: 'read' },
+      'rest, look at 115',
+    ],
+  })
+})
+
+describe('a retry', () => {
+  table({
+    'waits outside the election': [
+      { record: ended('tick', 'b', failure(120_000)), view: 'read' },
+      'rest, look at 120',
+    ],
+    'begins when it is due': [{ record: ended('tick', 'b', failure(110_000)) }, 'begin tick 100'],
+    'gives the other replicas a head start': [
+      { record: ended('tick', 'me', failure(110_000)) },
+      'look at 111',
+    ],
+    'does not lose its time to that head start': [
+      { record: ended('tick', 'me', failure(199_500)) },
+      'look at 199.75',
+    ],
+    'of run() needs a caller': [{ record: ended('tick', 'b', failure(110_000)), timetable: undefined }, ''],
+    'is withdrawn by a pause': [
+      { record: ended('tick', 'b', failure(110_000)), controls: [pause] },
+      'record tick failed for good',
+    ],
+  })
+})
+
+describe('a trigger', () => {
+  const retrying = ended('trigger', 'b', failure(110_000))
+  table({
+    'begins although the job is paused': [{ controls: [pause, trigger(false)] }, 'begin trigger 90'],
+    'does not begin once it is taken, even if 0.3.0 has erased its run': [{ controls: [trigger(true)] }, ''],
+    'goes first after a tick': [
+      { asked: asked(), controls: [trigger(false)] },
+      'begin trigger 90, look at 115',
+    ],
+    'lets a tick go first after another trigger': [
+      { asked: asked(), record: ended('trigger', 'b', SUCCESS), controls: [trigger(false, 91_000)] },
+      'begin tick 100, look at 115',
+    ],
+    'ends the retries of the one before': [
+      { record: retrying, controls: [trigger(true), trigger(false, 91_000)] },
+      'begin trigger 91',
+    ],
+    'loses its retries to a later pause': [
+      { record: retrying, controls: [trigger(true), pause] },
+      'record trigger failed for good',
+    ],
+    'keeps its retries during an earlier pause, whatever the clocks say': [
+      { record: retrying, controls: [pause, trigger(true)] },
+      'begin trigger 90',
+    ],
+    'is repeated while its request is stored': [
+      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], repeats: true },
+      'begin trigger 90',
+    ],
+    'is not revived by a later `repeat`': [{ record: ended('trigger', 'b', GUESS), repeats: true }, ''],
+  })
+})
+
+describe('a false start', () => {
+  const own = { record: started('tick', 'me'), falseStarts: falseStart('tick') }
+  table({
+    'begins without a report': [{ ...own, asked: asked() }, 'begin tick 100, look at 115'],
+    'begins although a standby has called it interrupted': [
+      { ...own, record: withEnd(own.record, GUESS), asked: asked() },
+      'begin tick 100, look at 115',
+    ],
+    'goes before a trigger, so that two runs are never open': [
+      { ...own, asked: asked(), controls: [trigger(false)] },
+      'begin tick 100, look at 115',
+    ],
+    'is closed as soon as its tick is too late': [
+      { ...own, asked: asked(TICK, 105_000), timetable: undefined },
+      'report interrupted, record tick interrupted',
+    ],
+    'is closed by a pause': [
+      { ...own, controls: [pause] },
+      'report interrupted, record tick interrupted for good',
+    ],
+  })
+})
+
+describe('an outcome that could not be written', () => {
+  const guessed = ended('tick', 'me', GUESS)
+  const ends = unwritten('tick', failure(105_000))
+  table({
+    'needs the election': [{ record: guessed, ends: unwritten('tick', SUCCESS), view: 'read' }, 'campaign'],
+    'closes its run': [
+      { record: started('tick', 'me'), ends: unwritten('tick', SUCCESS) },
+      'record tick succeeded',
+    ],
+    'replaces a guess, with its retry': [
+      { record: guessed, ends },
+      'record tick failed with retry, begin tick 100',
+    ],
+    'retries a trigger whose request a standby has removed': [
+      { record: ended('trigger', 'me', GUESS), ends: unwritten('trigger', failure(105_000)) },
+      'record trigger failed with retry, begin trigger 90',
+    ],
+    'does not bring back a retry that was ruled out': [
+      { record: withoutFurtherAttempts(guessed, 'tick'), ends },
+      'record tick failed for good',
+    ],
+    'is dropped after a later attempt': [{ record: ended('tick', 'b', GUESS, guessed), ends }, ''],
+    'is dropped after a run of the other kind': [
+      { record: ended('trigger', 'b', SUCCESS, guessed), ends },
+      '',
+    ],
+    'is dropped during a run of the other kind': [
+      { record: started('trigger', 'b', guessed), ends },
+      'report interrupted, record trigger interrupted',
+    ],
+  })
+
+  test('takes the place of the guess in the history, and lowers no count', () => {
+    const { step } = decide(factsOf({ record: guessed, ends }))
+    const record = step.is === 'write' ? step.record : guessed
+    expect(record).toMatchObject({ error: 'no', failures: 1, counts: { interrupted: 1, failed: 1 } })
+    expect(record.history?.map(([, outcome]) => outcome)).toEqual(['failed'])
+    expect(openKind(record)).toBeUndefined()
+    expect(decide(factsOf({ record, ends })).pending.ends).toEqual([])
+  })
+})
+
+test('a decision that could not be written reports nothing a second time', () => {
+  const facts = factsOf({ record: started('trigger', 'b'), asked: asked(300_000), nowMs: 300_000 })
+  const first = decide(facts)
+  expect(first.reports).toHaveLength(2)
+  expect(decide({ ...facts, pending: first.pending })).toMatchObject({ reports: [], step: first.step })
+})

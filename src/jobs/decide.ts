@@ -1,0 +1,138 @@
+/**
+ * The core of a job: one pure function that says what a replica reports, writes and begins, and when it looks again.
+ * README.md explains the rules.
+ */
+import { isStopped } from './controls.ts'
+import { withUnwrittenEnd } from './facts.ts'
+import type { AskedTick, Draft, Facts, Pending, Report, RunId } from './facts.ts'
+import { dueAt, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
+import { enterSkipped, giveUp, isPaused, skip } from './skipped-ticks.ts'
+import { isGuess, openKind, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
+import { withoutFurtherAttempts, type RunKind, type StoredJob } from './stored-job.ts'
+
+export interface Decision {
+  /** They come before the write, so that a crash in between can repeat a report but cannot hide it. */
+  readonly reports: readonly Report[]
+  /** Replaces the `pending` of the facts. */
+  readonly pending: Pending
+  readonly step: Step
+  /** When to read the record again and decide anew, in ms since 1970. Infinity if only an event can change anything. */
+  readonly lookAtMs: number
+}
+
+export type Step =
+  /** Nothing is left to do, so the replica stays out of the election, or leaves it. */
+  | { readonly is: 'rest' }
+  /** It needs the election to begin a run, to update the record, or to stand by for another replica's run. */
+  | { readonly is: 'campaign' }
+  /** It holds the election. It stores `record`, together with the start of `begin` if there is one. */
+  | { readonly is: 'write'; readonly record: StoredJob; readonly begin: RunId | undefined }
+
+const LOOK_FIRST_MS = 1000
+const LOOK_MAX_MS = 30_000
+
+export function decide(facts: Facts): Decision {
+  const known = reviewTicks(applyEnds({ ...facts, reports: [] }))
+  const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
+  const record = facts.timetable?.withNextTick(held.record) ?? held.record
+  const begin = dueRun(held)
+  const { reports, pending } = facts.view === 'held' ? held : known
+  const decision = { reports, pending, lookAtMs: nextLook(known) }
+  if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
+  // A replica needs the election exactly if it would do something with it.
+  const hasWork = begin !== undefined || record !== facts.record || openKind(record) !== undefined
+  return { ...decision, step: { is: hasWork || pending.givenUp.length > 0 ? 'campaign' : 'rest' } }
+}
+
+/** Enters the ends that could not be written, and forgets those for which the record has no place any more. */
+function applyEnds(draft: Draft): Draft {
+  let { record } = draft
+  const ends = draft.pending.ends.filter(({ kind, started, end }) => {
+    const before = record
+    record = withLateEnd(record, started, end, kind)
+    return record !== before
+  })
+  return { ...draft, record, pending: { ...draft.pending, ends } }
+}
+
+/** Keeps at most one of the ticks that this replica has asked for, and accounts for the others. */
+function reviewTicks(before: Draft): Draft {
+  const { asked, givenUp } = before.pending
+  let draft: Draft = { ...before, pending: { ...before.pending, asked: [], givenUp: [] } }
+  for (const { tick, reason } of givenUp) draft = giveUp(draft, tick, reason)
+  return asked.toSorted((a, b) => b.tick - a.tick).reduce(reviewTick, draft)
+}
+
+function reviewTick(draft: Draft, asked: AskedTick): Draft {
+  const { tick } = asked
+  const { view, pending, settings } = draft
+  const state = runState(draft, { kind: 'tick', tick })
+  const isSpent = state === 'over' || (state === 'running' && !settings.repeats && settings.retries === 0)
+  if (isSpent) return skip(draft, tick, 'superseded')
+  if (pending.asked.length > 0) return giveUp(draft, tick, 'superseded')
+  // An old copy of the controls may not show that a pause has ended.
+  const isCurrent = view === 'held' || view === 'read'
+  if (isCurrent && state === 'new' && isPaused(draft, tick)) return skip(draft, tick, 'superseded')
+  if (view !== 'remembered' && isLate(draft, asked)) return giveUp(draft, tick, 'late')
+  return { ...draft, pending: { ...pending, asked: [asked] } }
+}
+
+/** A run that is still open has lost its election, so it was interrupted, unless this replica is about to begin it. */
+function closeRun(before: Draft, kind: RunKind): Draft {
+  const draft = { ...before, record: withStopApplied(before, kind) }
+  const { record: started, settings } = draft
+  const { tick, outcome } = runIn(started, kind)
+  const next = nextRuns(draft).find((run) => run.kind === kind)
+  if (outcome !== 'running' || (next !== undefined && runState(draft, next) === 'false-start')) return draft
+  const end = { outcome: 'interrupted', endedAt: null } as const
+  const record = withEnd(started, end, kind)
+  const run = runIn(record, kind)
+  const willRepeat =
+    settings.repeats && mayRepeat(run) && run.isFinal !== true && (next?.tick ?? tick) === tick
+  return {
+    ...draft,
+    record,
+    pending: withUnwrittenEnd(draft.pending, { kind, started, end }),
+    reports: [...draft.reports, { is: 'ended', kind, run, willRepeat }],
+  }
+}
+
+/** The record says that a pause or a cancellation has ended a run, so that it stays over after they are gone. */
+function withStopApplied({ record, controls }: Draft, kind: RunKind): StoredJob {
+  const run = runIn(record, kind)
+  const mayGoOn = run.outcome === 'running' || run.retryAt !== undefined || mayRepeat(run)
+  const stops = run.tick !== null && mayGoOn && run.isFinal !== true && isStopped(controls, kind, run.tick)
+  return stops ? withoutFurtherAttempts(record, kind) : record
+}
+
+/** Ticks and triggers alternate, so that neither starves the other. A false start goes first, because its run is open. */
+function dueRun(facts: Facts): RunId | undefined {
+  const due = nextRuns(facts).filter((run) => dueAt(facts, run) <= facts.nowMs)
+  const falseStart = due.find((run) => runState(facts, run) === 'false-start')
+  return falseStart ?? due.at(facts.record.latest === 'trigger' ? 0 : -1)
+}
+
+function nextLook(facts: Facts): number {
+  const { record, pending, settings, timetable, nowMs } = facts
+  if (pending.givenUp.some(({ reason }) => reason === 'superseded')) return nowMs
+  // Nobody holds the election while a retry waits, so that any replica can take it.
+  const times = nextRuns(facts).map((run) => dueAt(facts, run))
+  // The winner keeps the election for its whole run, so the others learn of the start from the record.
+  for (const { askedAtMs, deadline } of pending.asked)
+    times.push(deadline, backOff(askedAtMs, nowMs, LOOK_MAX_MS))
+  // The replica of a run that seems interrupted may still deliver its failure, and with it a retry.
+  const latest = runIn(record, record.latest ?? 'tick')
+  if (timetable !== undefined && settings.retries > 0 && isGuess(latest) && latest.isFinal !== true)
+    times.push(backOff(latest.startedAt ?? nowMs, nowMs, Infinity))
+  return Math.min(...times.filter((atMs) => atMs > nowMs))
+}
+
+/** The first time after `nowMs` in a series that starts at `sinceMs`, and whose intervals double up to `maxMs`. */
+function backOff(sinceMs: number, nowMs: number, maxMs: number): number {
+  let atMs = Math.min(sinceMs, nowMs)
+  for (let intervalMs = LOOK_FIRST_MS; intervalMs < maxMs; intervalMs *= 2) {
+    atMs += intervalMs
+    if (atMs > nowMs) return atMs
+  }
+  return nowMs + maxMs - ((nowMs - atMs) % maxMs)
+}
