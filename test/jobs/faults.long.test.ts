@@ -7,7 +7,7 @@ const SEEDS = Number(process.env['JOB_SEEDS'] ?? 4)
 const FIRST_SEED = Number(process.env['JOB_FIRST_SEED'] ?? 1)
 
 test.each(Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index))(
-  'under faults no attempt begins twice, and each tick runs, is paused or is reported (seed %i)',
+  'under faults no attempt begins twice, no tick is lost in silence, and retries happen (seed %i)',
   async (seed) => {
     const { counts, violations } = await playFleet(seed, TICKS_PER_SEED)
     expect(violations).toEqual([])

@@ -1,15 +1,29 @@
 /**
  * Three replicas run cron jobs under seeded kills, freezes, deploys, clock skew, store outages and dropped writes. The
- * work sometimes throws or hangs, and an operator triggers, pauses and cancels.
+ * work sometimes throws or hangs, and an operator triggers, pauses and cancels. Faults come in storms, and the calm after
+ * each storm shows whether the jobs have made progress.
  */
 import type { JobRun, Jobs } from '../../src/jobs/index.ts'
 import { between } from '../../src/seams/random.ts'
 import { pause } from '../../src/waiting/pause.ts'
-import { FleetLog, JOBS, PERIOD_MS, SKEW_MAX_MS, type JobName, type Verdict } from './fleet-log.ts'
+import {
+  FleetLog,
+  JOBS,
+  PERIOD_MS,
+  SKEW_MAX_MS,
+  type JobName,
+  type Pause,
+  type Verdict,
+} from './fleet-log.ts'
+import { passUntil } from './nightly.ts'
+import { CYCLE_MS, ProgressLog, RARE_JOBS, RETRIES, type RareJob } from './progress-log.ts'
 import { START, World, type Replica } from './replicas.ts'
 
 /** Long enough for every fault to end, and for each job to run again. */
 const HEALING_MS = 200_000
+const STORM_MS = 100_000
+/** The calm ends before the fastest clock reaches the next tick of the rare jobs. */
+const CALM_UNTIL_MS = CYCLE_MS - SKEW_MAX_MS - 1000
 
 export function playFleet(seed: number, ticks: number): Promise<Verdict> {
   return new Fleet(seed).play(ticks / Object.keys(JOBS).length)
@@ -18,12 +32,14 @@ export function playFleet(seed: number, ticks: number): Promise<Verdict> {
 class Fleet {
   readonly #world: World
   readonly #log: FleetLog
+  readonly #progress: ProgressLog
   readonly #replicas: Replica[] = []
   #started = 0
 
   constructor(seed: number) {
     this.#world = new World({ seed })
     this.#log = new FleetLog(this.#world)
+    this.#progress = new ProgressLog(this.#world)
   }
 
   async play(rounds: number): Promise<Verdict> {
@@ -31,19 +47,37 @@ class Fleet {
     const endMs = START + rounds * PERIOD_MS
     for (const slot of [0, 1, 2]) this.#start(slot)
     await world.pass(PERIOD_MS / 2)
-    void this.#operate(world.start('operator').jobs, endMs)
-    while (world.clock.wallMs() < endMs) {
+    const { jobs } = world.start('operator')
+    void this.#operate(jobs, endMs)
+    for (let cycleMs = START; cycleMs < endMs; cycleMs += CYCLE_MS) {
+      await passUntil(world, Math.max(cycleMs, world.clock.wallMs()))
+      void this.#triggerAndPause(jobs, cycleMs + CALM_UNTIL_MS)
+      await this.#storm(cycleMs + STORM_MS)
+      await passUntil(world, cycleMs + CALM_UNTIL_MS)
+      this.#progress.checkCalm()
+    }
+    await passUntil(world, Math.max(endMs + HEALING_MS, world.clock.wallMs()))
+    const { counts, violations } = this.#log.judge(endMs)
+    await world.close()
+    return {
+      counts: { ...counts, ...this.#progress.counts },
+      violations: [...violations, ...this.#progress.violations],
+    }
+  }
+
+  async #storm(untilMs: number): Promise<void> {
+    const world = this.#world
+    // The rare jobs are running now, so their runs end during this outage.
+    await world.pass(this.#upTo(4000))
+    if (this.#upTo(1) < 0.6) this.#cutOff([...this.#replicas])
+    while (world.clock.wallMs() < untilMs) {
       const slot = Math.floor(this.#upTo(3))
-      await world.pass(this.#upTo(60_000))
+      await world.pass(this.#upTo(20_000))
       // Half of the faults strike while their replica is recording a start.
       const untilTickMs = PERIOD_MS - (this.#replicas[slot]!.clock.wallMs() % PERIOD_MS)
       if (this.#upTo(1) < 0.5) await world.pass(untilTickMs + this.#upTo(200))
       this.#strike(slot)
     }
-    await world.pass(HEALING_MS)
-    const verdict = this.#log.judge(endMs)
-    await world.close()
-    return verdict
   }
 
   #start(slot: number): void {
@@ -59,7 +93,20 @@ class Fleet {
     memo.write = async (...request) => (this.#upTo(1) < 0.03 ? undefined : write(...request))
     for (const [job, options] of Object.entries(JOBS))
       replica.jobs.cron(job, '*/10 * * * * *', (run) => this.#work(job as JobName, replica, run), options)
+    for (const [job, expression] of Object.entries(RARE_JOBS))
+      replica.jobs.cron(job, expression, (run) => this.#rareWork(job as RareJob, replica, run), {
+        retries: RETRIES,
+      })
     this.#replicas[slot] = replica
+  }
+
+  async #rareWork(job: RareJob, replica: Replica, run: JobRun): Promise<void> {
+    const attempt = this.#progress.begin(job, replica, run)
+    const working = pause(replica.clock, this.#upTo(15_000), run.signal).then(() => {
+      if (this.#upTo(1) < 0.5) throw new Error('the work failed')
+    })
+    this.#progress.end(attempt, (await succeeds(working)) ? 'succeeded' : 'failed')
+    return working
   }
 
   async #work(job: JobName, replica: Replica, run: JobRun): Promise<void> {
@@ -75,7 +122,7 @@ class Fleet {
     const { clock } = this.#world
     const { pauses, triggers } = this.#log
     while (clock.wallMs() < endMs) {
-      const window = { askedAt: clock.wallMs(), from: Infinity, until: Infinity, liftedAt: Infinity }
+      const window = newPause(clock.wallMs())
       const pausing = this.#upTo(1) < 0.15
       if (pausing) {
         pauses.push(window)
@@ -89,6 +136,21 @@ class Fleet {
       if (await succeeds(jobs.trigger('triggered'))) triggers.stored++
       await succeeds(jobs.cancel('cancelled'))
     }
+  }
+
+  async #triggerAndPause(jobs: Jobs, untilMs: number): Promise<void> {
+    const { clock } = this.#world
+    await succeeds(jobs.trigger('mailing'))
+    if (this.#upTo(1) < 0.5) return
+    await pause(clock, this.#upTo(8000))
+    const job = this.#upTo(1) < 0.7 ? 'mailing' : 'export'
+    const window = newPause(clock.wallMs())
+    this.#progress.pauses.set(job, window)
+    if (await succeeds(jobs.pause(job))) window.from = clock.wallMs()
+    await pause(clock, untilMs + 1 - clock.wallMs())
+    window.until = clock.wallMs()
+    while (!(await succeeds(jobs.resume(job)))) await pause(clock, 1000)
+    this.#progress.pauses.delete(job)
   }
 
   #strike(slot: number): void {
@@ -143,6 +205,10 @@ class Fleet {
   #upTo(max: number): number {
     return between(this.#world.random, 0, max)
   }
+}
+
+function newPause(askedAt: number): Pause {
+  return { askedAt, from: Infinity, until: Infinity, liftedAt: Infinity }
 }
 
 function succeeds(request: Promise<void>): Promise<boolean> {

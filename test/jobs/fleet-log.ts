@@ -1,4 +1,4 @@
-/** What happened to the jobs of `faulty-fleet.ts`, and the rules that it has to satisfy. */
+/** What happened to the jobs of `faulty-fleet.ts`, and the rules of safety that it has to satisfy. */
 import { isMandateError } from '../../src/errors.ts'
 import type { CronOptions, JobRun } from '../../src/jobs/index.ts'
 import { START, type Replica, type World } from './replicas.ts'
@@ -130,7 +130,9 @@ export class FleetLog {
 
   #interruptedTriggers(): string[] {
     const reported = this.#world.reported('JOB_INTERRUPTED')
-    return reported.filter(({ tick }) => tick % PERIOD_MS !== 0).map(({ job, tick }) => `${job} ${tick}`)
+    return reported
+      .filter(({ job, tick }) => job in JOBS && tick % PERIOD_MS !== 0)
+      .map(({ job, tick }) => `${job} ${tick}`)
   }
 
   #mayHaveBeenPaused(tick: number): boolean {
