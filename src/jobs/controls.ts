@@ -36,7 +36,17 @@ export interface Cancellation {
   readonly tick: number | null
 }
 
-export type Control = Trigger | Pause | Cancellation
+/** Acknowledges one failed attempt, as `dismissal.ts` describes. 0.4.0 erases it whenever it changes the controls. */
+export interface Dismissal {
+  readonly type: 'dismiss'
+  readonly job: string
+  readonly at: number
+  readonly tick: number | null
+  readonly triggered: boolean
+  readonly attempt: number
+}
+
+export type Control = Trigger | Pause | Cancellation | Dismissal
 
 /** The controls of one job, oldest first. */
 export type JobControls = readonly Control[]
@@ -144,7 +154,7 @@ export function withCancellation(
 ): Controls {
   const id = Math.max(controls.lastId + 1, minId)
   const others = controls.entries.filter(
-    (entry) => entry.job !== job || entry.type === 'pause' || (entry.type === 'trigger' && entry.isTaken),
+    (entry) => entry.job !== job || (entry.type === 'trigger' ? entry.isTaken : entry.type !== 'cancel'),
   )
   return { lastId: id, entries: [...others, { type: 'cancel', job, id, tick }] }
 }
@@ -167,12 +177,15 @@ function mapped({ lastId, entries }: Controls, change: (entry: Control) => Contr
 /** Since when an entry has mattered only to replicas that have not seen it. */
 function spentAt(entry: Control): number | undefined {
   if (entry.type === 'pause') return entry.until
+  // A dismissal may have to last for a year, so it gives way only if the memo is full.
+  if (entry.type === 'dismiss') return Number.MAX_VALUE
   return entry.type === 'cancel' ? entry.id : undefined
 }
 
 function isControl(value: unknown): value is Control {
   const { type, job, id, from, until = 0, tick } = fieldsOf(value)
   if (typeof job !== 'string') return false
+  if (type === 'dismiss') return isTime(fieldsOf(value)['at'])
   if (type === 'pause') return isTime(from) && isTime(until)
   return isTime(id) && (type === 'trigger' || (type === 'cancel' && (tick === null || isTime(tick))))
 }

@@ -2,7 +2,8 @@
 import { roughDuration } from '../input/duration.ts'
 import { FINE } from '../observability/health-state.ts'
 import type { Health } from '../observability/health-state.ts'
-import type { JobRecord } from './record.ts'
+import { standingFailure } from './dismissal.ts'
+import type { JobRecord, ListedJob } from './record.ts'
 
 /** Nothing is late before this time has passed. It covers a restart, a takeover and clocks that differ. */
 const GRACE_MS = 120_000
@@ -14,11 +15,27 @@ const PATIENCE_MS = 15 * 60_000
 const FIRST_PATIENCE_MS = 4 * 3_600_000
 
 export interface JobHealth extends Health {
-  /** `late`: no replica has begun a tick or a retry that is due. Null if the job is fine or paused. */
-  readonly cause: 'hung' | 'late' | 'failed' | 'interrupted' | 'missed' | null
+  /**
+   * `late`: no replica has begun a tick or a retry that is due. `refused`: the store does not let a replica run the job.
+   * `unreadable`: this process cannot read its record. Null if the job is fine or paused.
+   */
+  readonly cause: 'hung' | 'late' | 'failed' | 'interrupted' | 'missed' | 'refused' | 'unreadable' | null
 }
 
-export function jobHealth(record: JobRecord, nowMs: number): JobHealth {
+export function jobHealth(record: ListedJob, nowMs: number): JobHealth {
+  const { refusal, readFailure } = record
+  if (refusal !== undefined)
+    return {
+      state: 'failing',
+      cause: 'refused',
+      reason: `cannot run on ${refusal.replica}: ${refusal.error}`,
+    }
+  if (readFailure !== undefined)
+    return {
+      state: 'failing',
+      cause: 'unreadable',
+      reason: `has a record that cannot be read: ${readFailure}`,
+    }
   // A pause does not end a run, so a hung one still needs an operator.
   const hung = whyHung(record, nowMs)
   if (hung !== undefined) return { state: 'overdue', cause: 'hung', reason: hung }
@@ -55,16 +72,13 @@ function whyLate({ outcome, nextTick, retryAt }: JobRecord, nowMs: number): stri
   return `was due ${ago(dueAt, nowMs)}, but no replica has begun it`
 }
 
-/** A failure stands until a run has succeeded, so the next attempt does not hide it. */
 function failureOf(record: JobRecord, nowMs: number): JobHealth | undefined {
-  const isRunning = record.outcome === 'running'
-  // A job that often outlasts its period misses ticks by design, which is no failure while it runs.
-  const run = isRunning ? record.history.find(({ outcome }) => outcome !== 'missed') : record
-  if (run === undefined) return undefined
+  const run = standingFailure(record)
+  if (run === undefined || record.dismissedAt !== undefined) return undefined
   const { outcome: cause, replica, error } = run
-  const when = ago((isRunning ? null : record.endedAt) ?? run.startedAt ?? run.tick ?? nowMs, nowMs)
+  const endedAt = record.outcome === 'running' ? null : record.endedAt
+  const when = ago(endedAt ?? run.startedAt ?? run.tick ?? nowMs, nowMs)
   if (cause === 'missed') return { state: 'failing', cause, reason: `missed its tick ${when}` }
-  if (cause !== 'failed' && cause !== 'interrupted') return undefined
   const what = cause === 'failed' ? 'failed' : 'was interrupted'
   return { state: 'failing', cause, reason: `${what} ${when} on ${replica}${error ? `: ${error}` : ''}` }
 }

@@ -1,41 +1,107 @@
-/** The list of jobs that `status`, `/ui` and the metrics read, because stores cannot list memos. No run depends on it. */
-import { jsonIn } from '../clients/foreign-data.ts'
+/**
+ * The list of jobs that `status`, `/ui` and the metrics read, because stores cannot list memos. No run depends on it.
+ *
+ * It is stored as an array of names, followed by a `Refusal` for each job that cannot run. 0.4.0 skips these objects, and
+ * erases them when it changes the list.
+ */
+import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 import type { Election } from '../election/election.ts'
 import { isMandateError, MandateError } from '../errors.ts'
+import { storedError } from '../input/stored-error.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { CLOSE_MS, coalesced, MEMO_BYTES, type MemoBackend } from './memos.ts'
 import { SharedMemo } from './shared-memo.ts'
+import { isRefusal } from './stored-controls.ts'
+import { isTime } from './stored-job.ts'
 
-interface Change {
+/** A refusal on Kubernetes ends with its remedy, which must not be cut off. */
+export const REFUSAL_LENGTH_MAX = 1000
+/** A replica repeats its refusal for as long as it lasts, so one that is left by a stopped replica expires. */
+const REFUSAL_REPEATED_MS = 60_000
+const REFUSAL_KEPT_MS = 5 * REFUSAL_REPEATED_MS
+
+/** The store refuses a job to a replica, as when a Role omits the job's Lease. Times are in ms since 1970. */
+export interface Refusal {
   readonly job: string
-  readonly isListed: boolean
+  readonly replica: string
+  readonly error: string
+  readonly since: number
+  /** When the replica last repeated it. */
+  readonly at: number
 }
 
-export function parseList(text: string | null): readonly string[] {
+export interface ListContents {
+  readonly jobs: Set<string>
+  readonly refusals: Map<string, Refusal>
+}
+
+type Change =
+  | { readonly type: 'listed' | 'removed'; readonly job: string }
+  | { readonly type: 'refused'; readonly refusal: Refusal }
+
+/** Leaves out the refusals that have expired. */
+export function parseList(text: string | null, nowMs: number): ListContents {
   const list = jsonIn(text ?? '[]')
-  return Array.isArray(list) ? list.filter((job) => typeof job === 'string') : []
+  const entries: unknown[] = Array.isArray(list) ? list : []
+  const refusals = entries.filter(isStoredRefusal).filter(({ at }) => nowMs - at < REFUSAL_KEPT_MS)
+  return {
+    jobs: new Set(entries.filter((entry) => typeof entry === 'string')),
+    refusals: new Map(refusals.map((refusal) => [refusal.job, refusal])),
+  }
+}
+
+function isStoredRefusal(entry: unknown): entry is Refusal {
+  const { job, replica, error, since, at } = fieldsOf(entry)
+  return [job, replica, error].every((text) => typeof text === 'string') && isTime(since) && isTime(at)
 }
 
 export class JobList {
   readonly #backend: MemoBackend
+  readonly #election: Election
   readonly #memo: SharedMemo<Change>
   readonly #added = new Map<string, Promise<void>>()
-  readonly #listed = coalesced(async () => new Set(parseList(await this.#memo.read())))
+  /** This replica's own refusals. */
+  readonly #refusals = new Map<string, Refusal>()
+  readonly #read = coalesced(async () => parseList(await this.#memo.read(), this.#nowMs))
 
   constructor(backend: MemoBackend, election: Election) {
     this.#backend = backend
+    this.#election = election
     this.#memo = new SharedMemo(backend, election, (text, changes) => this.#apply(text, changes))
   }
 
-  /** Lists a job in the background, once per process. `isNew`: the store had no record, so it may have lost the list. */
+  /**
+   * Lists a job in the background, once per process, and withdraws its refusal. `isNew`: the store had no record, so it
+   * may have lost the list.
+   */
   add(job: string, { isNew }: { readonly isNew: boolean }): void {
     if (isNew || !this.#added.has(job)) this.#added.set(job, this.#add(job))
+  }
+
+  /** Marks a job that cannot run in the background, if `error` is a refusal and not an outage. */
+  storeFailed(job: string, error: unknown): void {
+    const at = this.#nowMs
+    const known = this.#refusals.get(job)
+    if (!isRefusal(error) || Math.abs(at - (known?.at ?? Infinity)) < REFUSAL_REPEATED_MS) return
+    const replica = this.#election.candidateId
+    const refusal = {
+      job,
+      replica,
+      error: storedError(error, REFUSAL_LENGTH_MAX),
+      since: known?.since ?? at,
+      at,
+    }
+    this.#refusals.set(job, refusal)
+    this.#added.delete(job)
+    // The job has reported the refusal, and the store may well refuse the list too.
+    this.#memo.update({ type: 'refused', refusal }).catch(() => undefined)
   }
 
   async remove(job: string): Promise<void> {
     await this.#added.get(job)
     this.#added.delete(job)
-    if ((await this.#listed()).has(job)) await this.#memo.update({ job, isListed: false })
+    const { jobs, refusals } = await this.#read()
+    if (jobs.has(job) || refusals.has(job)) await this.#memo.update({ type: 'removed', job })
   }
 
   async close(): Promise<void> {
@@ -44,9 +110,17 @@ export class JobList {
     await this.#memo.close()
   }
 
+  get #nowMs(): number {
+    return Math.floor(this.#backend.env.clock.wallMs())
+  }
+
   async #add(job: string): Promise<void> {
+    // The read cannot show a refusal that is still being written.
+    const wasRefused = this.#refusals.delete(job)
     try {
-      if (!(await this.#listed()).has(job)) await this.#memo.update({ job, isListed: true })
+      const { jobs, refusals } = await this.#read()
+      const isOutdated = wasRefused || refusals.has(job) || !jobs.has(job)
+      if (isOutdated && !this.#refusals.has(job)) await this.#memo.update({ type: 'listed', job })
     } catch (error) {
       // The job's next tick tries again.
       this.#added.delete(job)
@@ -55,16 +129,19 @@ export class JobList {
   }
 
   #apply(text: string | null, changes: readonly Change[]): string {
-    const jobs = new Set(parseList(text))
-    for (const { job, isListed } of changes) {
-      if (isListed) jobs.add(job)
-      else jobs.delete(job)
+    const { jobs, refusals } = parseList(text, this.#nowMs)
+    for (const change of changes) {
+      if (change.type === 'refused') refusals.set(change.refusal.job, change.refusal)
+      else refusals.delete(change.job)
+      if (change.type === 'listed') jobs.add(change.job)
+      if (change.type === 'removed') jobs.delete(change.job)
     }
     let bytes = 1
-    const fitting = [...jobs].filter((job) => {
-      bytes += Buffer.byteLength(JSON.stringify(job)) + 1
+    const fits = (entry: string | Refusal): boolean => {
+      bytes += Buffer.byteLength(JSON.stringify(entry)) + 1
       return bytes <= MEMO_BYTES
-    })
+    }
+    const names = [...jobs].filter(fits)
     if (bytes > MEMO_BYTES) {
       const message =
         'the list of jobs is full. Further jobs run, but status and metrics omit them: forget() retired jobs, or use several names'
@@ -72,7 +149,7 @@ export class JobList {
         new MandateError('LIMIT_EXCEEDED', message, { limit: 'jobListBytes', value: bytes, max: MEMO_BYTES }),
       )
     }
-    return JSON.stringify(fitting)
+    return JSON.stringify([...names, ...[...refusals.values()].filter(fits)])
   }
 
   #report(error: unknown): void {

@@ -105,7 +105,9 @@ export class Job {
   }
 
   storeFailed(error: unknown): void {
-    if (!this.closing.aborted) this.parts.reports.storeFailed(error)
+    if (this.closing.aborted) return
+    this.parts.reports.storeFailed(error)
+    this.parts.list.storeFailed(this.parts.job, error)
   }
 
   /** Starts nothing new, and waits for the run that is under way. */

@@ -2,13 +2,13 @@
 import { healthSamples } from '../observability/health-state.ts'
 import { gauge, type Labels, type MetricFamily } from '../observability/prometheus-text.ts'
 import { jobHealth } from './job-health.ts'
-import type { JobRecord } from './record.ts'
+import type { JobRecord, ListedJob } from './record.ts'
 import { durationOf, OUTCOMES } from './stored-job.ts'
 
 /** `readAt` is when the records were read, in ms since 1970. */
 export function jobMetrics(
   name: string,
-  records: readonly JobRecord[],
+  records: readonly ListedJob[],
   readAt: number,
 ): readonly MetricFamily[] {
   if (records.length === 0) return []
@@ -44,12 +44,15 @@ export function jobMetrics(
       name: 'mandate_job_outcomes_total',
       help: 'Runs and missed ticks on all replicas, by outcome.',
       type: 'counter',
-      samples: records.flatMap((record) =>
-        OUTCOMES.map((outcome) => ({
-          labels: { ...labelsOf(record), outcome },
-          value: record.counts[outcome],
-        })),
-      ),
+      // The zeros of a record that cannot be read would look like a reset.
+      samples: records
+        .filter(({ readFailure }) => readFailure === undefined)
+        .flatMap((record) =>
+          OUTCOMES.map((outcome) => ({
+            labels: { ...labelsOf(record), outcome },
+            value: record.counts[outcome],
+          })),
+        ),
     },
   ]
 }

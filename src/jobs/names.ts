@@ -1,5 +1,6 @@
 /** The names under which jobs are stored. They are part of the stored format. */
 import { createHash } from 'node:crypto'
+import { mandateCommand } from '../input/shell-command.ts'
 
 /** A DNS label, which every backend accepts. Kubernetes accepts nothing else. */
 const LABEL = /^[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?$/
@@ -27,10 +28,5 @@ export function controlsElection(name: string): string {
 
 /** A `mandate job` command that can be pasted into a shell. */
 export function jobCommand(action: string, name: string, job: string): string {
-  const words = [name, job].map((word) =>
-    /^[\w.:/@=+-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`,
-  )
-  return ['mandate job', action, ...(words.some((word) => /^'?-/.test(word)) ? ['--'] : []), ...words].join(
-    ' ',
-  )
+  return mandateCommand(`job ${action}`, [name, job])
 }

@@ -2,6 +2,7 @@ import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { NoAnswer, requestWithin } from '../waiting/within.ts'
 import { withCancellation, withPause, withResumption, withTrigger, type Controls } from './controls.ts'
+import { withDismissal, type FailedRun } from './dismissal.ts'
 import type { MemoBackend } from './memos.ts'
 import { jobElection } from './names.ts'
 import { check, checkJobName } from './options.ts'
@@ -58,6 +59,10 @@ export class JobOperator {
       const tick = record.attempt > 0 ? record.tick : record.previousTick
       return (controls) => withCancellation(controls, job, tick, this.#minId(record))
     })
+  }
+
+  dismiss(job: string, run: FailedRun): Promise<void> {
+    return this.#request(job, () => (controls) => withDismissal(controls, job, run, this.#nowMs))
   }
 
   get #nowMs(): number {

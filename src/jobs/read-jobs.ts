@@ -1,15 +1,18 @@
 /** Reads the records of jobs without taking part in their elections. */
 import { createElection } from '../election/election.ts'
+import { storedError } from '../input/stored-error.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import { controlsOf, NO_CONTROLS, parseControls, type Controls } from './controls.ts'
-import { parseList } from './job-list.ts'
+import { parseList, REFUSAL_LENGTH_MAX, type Refusal } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { controlsElection, jobElection, listElection } from './names.ts'
-import { recordOf, type JobRecord } from './record.ts'
+import { recordOf, type JobRecord, type ListedJob } from './record.ts'
 import { isRefusal } from './stored-controls.ts'
-import { openKind, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
+import { emptyRecord, openKind, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
 
 const READS_AT_ONCE = 50
+
+type Read = PromiseSettledResult<JobRecord | undefined>
 
 export async function readStoredJob(
   backend: MemoBackend,
@@ -49,23 +52,41 @@ export async function readJob(
   return stored && recordOf(stored, controlsOf(await controls, stored.job))
 }
 
-/** The records of the jobs that `createJobs` runs under `name`, sorted by job. */
+/** The jobs that `createJobs` runs or fails to run under `name`, sorted by job. */
 export async function readJobs(
   backend: MemoBackend,
   name: string,
   signal: AbortSignal,
-): Promise<JobRecord[]> {
+): Promise<ListedJob[]> {
   allowManyListeners(signal)
-  const jobs = parseList(await backend.memo.read(listElection(name), { signal })).toSorted()
+  const text = await backend.memo.read(listElection(name), { signal })
+  const { jobs: listed, refusals } = parseList(text, backend.env.clock.wallMs())
+  const jobs = [...new Set([...listed, ...refusals.keys()])].toSorted()
   const controls = jobs.length === 0 ? NO_CONTROLS : readPauses(backend, name, signal)
-  const records: (JobRecord | undefined)[] = []
-  while (jobs.length > 0) {
-    const reads = jobs
-      .splice(0, READS_AT_ONCE)
+  const reads: Read[] = []
+  while (reads.length < jobs.length) {
+    const batch = jobs
+      .slice(reads.length, reads.length + READS_AT_ONCE)
       .map((job) => readJob(backend, jobElection(name, job), signal, controls))
-    records.push(...(await Promise.all(reads)))
+    reads.push(...(await Promise.allSettled(batch)))
+    const errors = reads.flatMap((read): unknown[] => (read.status === 'rejected' ? [read.reason] : []))
+    const outages = errors.filter((error) => !isRefusal(error))
+    // If nothing can be read, the fault lies with the store and not with a record.
+    if (outages.length > 0 && (signal.aborted || errors.length === reads.length)) throw outages[0]
   }
-  return records.filter((record) => record !== undefined)
+  return jobs.flatMap((job, index) => listedJob(job, reads[index]!, refusals.get(job)) ?? [])
+}
+
+/** Undefined for a job that is about to get its first record. */
+function listedJob(job: string, read: Read, refusal: Refusal | undefined): ListedJob | undefined {
+  const empty = recordOf(emptyRecord(job), [])
+  const record =
+    read.status === 'fulfilled'
+      ? read.value
+      : { ...empty, readFailure: storedError(read.reason, REFUSAL_LENGTH_MAX) }
+  // A replica with other permissions may run the job all the same.
+  if (refusal === undefined || (record?.startedAt ?? -Infinity) > refusal.since) return record
+  return { ...(record ?? empty), refusal: { replica: refusal.replica, error: refusal.error } }
 }
 
 /** A run whose election is no longer held shows as interrupted, even if no replica is left to record that. */

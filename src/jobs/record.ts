@@ -1,6 +1,7 @@
 /** The record of a job as users see it. */
 import { hideStoredSecrets } from '../input/secrets.ts'
 import { activePause, type JobControls } from './controls.ts'
+import { dismissalOf } from './dismissal.ts'
 import { RUN_KINDS, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
 
 /** A run that has ended, or a tick that was missed. */
@@ -47,6 +48,8 @@ export interface JobRecord {
   readonly triggered: boolean
   /** When the job was paused. Null unless it is paused now. */
   readonly pausedAt: number | null
+  /** When `mandate job dismiss` acknowledged the latest failure. Absent otherwise, and once a later run has ended. */
+  readonly dismissedAt?: number
   /** When a failed run will start again. */
   readonly retryAt: number | null
   /** When the run that is under way will time out. */
@@ -55,13 +58,21 @@ export interface JobRecord {
   readonly history: readonly JobHistoryEntry[]
 }
 
+/** A job as the list of jobs leads to it. Its record is empty if it has none, or if that cannot be read. */
+export interface ListedJob extends JobRecord {
+  /** Present while the store refuses the job to a replica, and no other replica has run it since. */
+  readonly refusal?: { readonly replica: string; readonly error: string }
+  /** Why the record cannot be read. */
+  readonly readFailure?: string
+}
+
 export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
   const { job, lastSuccessAt, nextTick, counts, history = [] } = stored
   const triggered = stored.latest === 'trigger'
   const run = runIn(stored, triggered ? 'trigger' : 'tick')
   const { tick, outcome, replica, token, attempt, startedAt, endedAt, error, timeoutAt = null } = run
   const retries = RUN_KINDS.flatMap((kind) => runIn(stored, kind).retryAt ?? [])
-  return {
+  const record: JobRecord = {
     job,
     tick,
     outcome,
@@ -81,6 +92,8 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
     timeoutAt: outcome === 'running' ? timeoutAt : null,
     history: history.map(entryOf),
   }
+  const dismissal = dismissalOf(record, controls)
+  return dismissal === undefined ? record : { ...record, dismissedAt: dismissal.at }
 }
 
 function entryOf(row: HistoryRow): JobHistoryEntry {

@@ -4,7 +4,9 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { local } from '../../src/backends/local.ts'
 import { raft } from '../../src/backends/raft.ts'
+import { withFlags } from '../../src/input/shell-command.ts'
 import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
+import { deferred } from '../../src/waiting/deferred.ts'
 import { peerTable } from '../integration/loopback.ts'
 import { Stage } from './processes.ts'
 
@@ -52,6 +54,38 @@ it('cancel ends a run, and the trigger that waits for it exits with 1', async ()
   const { code, stdout, stderr } = await triggered
   expect([code, JSON.parse(stdout)]).toMatchObject([1, { outcome: 'failed', job: { attempt: 1 } }])
   expect(stderr).toContain('cancelled by an operator')
+})
+
+it('cancel does not claim that abandoned work has ended', async () => {
+  const { promise: work, resolve: finish } = deferred<void>()
+  await register(() => work, { leaseMs: 3000 })
+  await jobs.trigger('report')
+  await expect.poll(() => jobs.state.running).toEqual(['report'])
+  const cancelled = await mandateJob('cancel', 'shop', 'report')
+  finish()
+  expect(cancelled).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/was abandoned.*may still be running/),
+  })
+})
+
+it('status offers to dismiss a failure, with a command for the store that it was asked about', async () => {
+  await register(() => Promise.reject(new Error('no paper')))
+  await mandateJob('trigger', 'shop', 'report')
+  const production = { MANDATE_BACKEND: `local://${join(stage.folder, 'production')}` }
+  const flags = ['--backend', `local://${join(stage.folder, 'elections')}`]
+  const check = () => stage.finish(['status', 'shop', '--check', '--json', ...flags], production)
+  const failed = await check()
+  const [{ command, alternative }] = JSON.parse(failed.stdout).problems
+  const quoted = (action: string) => withFlags(`mandate job ${action} shop report`, flags)
+  expect([failed.code, command, alternative.command]).toEqual([1, quoted('trigger'), quoted('dismiss')])
+  expect(await stage.finish(['job', 'dismiss', 'shop', 'report', ...flags], production)).toMatchObject({
+    code: 0,
+  })
+  expect(await check()).toMatchObject({ code: 0 })
+  expect((await mandateJob('show', 'shop', 'report')).stdout).toContain('dismissed:')
+  const paused = await stage.finish(['job', 'pause', 'shop', 'report', ...flags], production)
+  expect(paused.stdout).toContain(quoted('resume'))
 })
 
 it('trigger exits with 75 if no replica takes the request', async () => {

@@ -148,7 +148,7 @@ export const commands: readonly CommandSpec[] = [
     usage: 'job <action> <name> <job>',
     group: 'operate',
     summary:
-      'show, trigger, pause, resume or cancel a scheduled job; trigger exits with 1 if the run fails, and with 75 if no replica takes it',
+      'show, trigger, pause, resume or cancel a scheduled job, or dismiss its failure; trigger exits with 1 if the run fails, and with 75 if no replica takes it',
     settings: [jobSettings.wait, backend, config, json],
     examples: [
       'mandate job show jobs report',

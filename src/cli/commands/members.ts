@@ -10,7 +10,8 @@ import { MandateError, isMandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
 import { bestView } from '../diagnosis/cluster-report.ts'
 import type { CommandContext } from '../config/command.ts'
-import { wantsJson, settingsOf } from '../config/config.ts'
+import { wantsJson, settingsOf, storeFlags } from '../config/config.ts'
+import { withFlags } from '../../input/shell-command.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
@@ -45,7 +46,12 @@ export async function members(context: CommandContext): Promise<number> {
     report(backend, await statusOf(backend, {}), wantsJson(context))
     const { members, peers = [] } = bestView(before) ?? {}
     const voters = peers.flatMap(({ id, address }) => (members?.voters.includes(id) ? [[id, address]] : []))
-    for (const line of outcomeOf(change, members?.wanted ?? backend.peers, Object.fromEntries(voters)))
+    for (const line of outcomeOf(
+      change,
+      members?.wanted ?? backend.peers,
+      Object.fromEntries(voters),
+      storeFlags(context),
+    ))
       tell(line)
     // The change is decided, even if the Raft leader has just handed over.
     return exitCode.done
@@ -129,25 +135,27 @@ export function outcomeOf(
   { add = {}, remove = [] }: MembersChange,
   before: Readonly<Record<string, string>>,
   voters = before,
+  flags: readonly string[] = [],
 ): readonly string[] {
+  const command = (change: string): string => withFlags(`mandate members ${change}`, flags)
   const [next] = Object.keys(add)
   const lines = remove.map((id) => {
     const address = before[id] ?? voters[id]
     if (address === undefined) return `${id} is not a member: nothing has changed for it`
     if (next === undefined || next === id || (next in voters && next in before))
       return `${id} is not a member any more`
-    return `${next} takes the place of ${id} as soon as it runs. To undo this: mandate members replace ${next} ${id}=${address}`
+    return `${next} takes the place of ${id} as soon as it runs. To undo this: ${command(`replace ${next} ${id}=${address}`)}`
   })
   for (const [id, address] of Object.entries(add))
     if (voters[id] !== undefined && (before[id] ?? address) !== address)
       lines.push(
-        `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, undo this before ${id} restarts: mandate members add ${id}=${before[id]}`,
+        `${id} was a voter already, and the peers will look for it at ${address}. If you meant a new peer, undo this before ${id} restarts: ${command(`add ${id}=${before[id]}`)}`,
       )
   if (next === undefined && remove.some((id) => id in before && !(id in voters)))
     for (const [id, address] of Object.entries(voters))
       if (!(id in before) && !remove.includes(id))
         lines.push(
-          `${id} was being replaced, and still leaves. To keep it: mandate members add ${id}=${address}`,
+          `${id} was being replaced, and still leaves. To keep it: ${command(`add ${id}=${address}`)}`,
         )
   const wanted = Object.keys({ ...before, ...add }).filter((id) => !remove.includes(id))
   return wanted.length === 2 ? [...lines, TWO_PEERS] : lines

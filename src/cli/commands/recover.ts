@@ -10,7 +10,8 @@ import { version } from '../../version.ts'
 import { isEmbedded, type BackendDescription, type EmbeddedDescription } from '../../url/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from '../config/command.ts'
-import { requireBackend, resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
+import { requireBackend, resolveConfig, wantsJson, settingsOf, storeFlags } from '../config/config.ts'
+import { mandateCommand, withFlags } from '../../input/shell-command.ts'
 import { outages } from '../diagnosis/peers.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { engineOf, idOf, statusOf, type Listed } from '../diagnosis/peer-lists.ts'
@@ -98,7 +99,7 @@ async function recoverWith(
       }
       const view = await statusOf(backend, {})
       if (view.answers.some(({ quorum }) => quorum)) {
-        tellOfAbsent(view, lost, description.type === 'raft')
+        tellOfAbsent(view, lost, description.type === 'raft', storeFlags(context))
         return end(true, founded, exitCode.done)
       }
       const next = `The others will start a new cluster once a majority of the initial peers runs: see \`mandate status\``
@@ -116,12 +117,17 @@ async function recoverWith(
 /**
  * Says what to do about abandoned peers. Those that have already restarted are skipped, so that their new data is kept.
  */
-function tellOfAbsent({ silent }: ClusterView, lost: readonly string[], canRemove: boolean): void {
+function tellOfAbsent(
+  { silent }: ClusterView,
+  lost: readonly string[],
+  canRemove: boolean,
+  flags: readonly string[],
+): void {
   const absent = silent
     .filter(({ peer, kind }) => lost.includes(peer) && !isBlank(kind))
     .map(({ peer }) => peer)
   if (absent.length === 0) return
-  const remove = canRemove ? `, or run: mandate members remove ${absent.join(' ')}` : ''
+  const remove = canRemove ? `, or run: ${withFlags(mandateCommand('members remove', absent), flags)}` : ''
   tell(
     `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty directory${remove}`,
   )

@@ -7,7 +7,7 @@ import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-r
 import type { StatusReport } from '../diagnosis/cluster-report.ts'
 import type { ElectionReport } from '../diagnosis/election-reports.ts'
 import type { CommandContext } from '../config/command.ts'
-import { wantsJson, settingsOf } from '../config/config.ts'
+import { wantsJson, settingsOf, storeFlags } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { paletteFor } from '../terminal/colour.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
@@ -27,7 +27,7 @@ import {
   openReader,
   silence,
 } from '../diagnosis/read-only-backend.ts'
-import { problemsIn } from '../diagnosis/problems.ts'
+import { problemsIn, withStoreFlags } from '../diagnosis/problems.ts'
 import { foldSpreads } from '../diagnosis/spread-reports.ts'
 import { canList, folded, NO_WORK, StoreReader } from '../diagnosis/store-reader.ts'
 import { statusText, troubleOf } from '../diagnosis/status-text.ts'
@@ -51,7 +51,8 @@ export async function status(given: CommandContext): Promise<number> {
     const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
     const { noQuorum } = found
     const { report, findings } = await completed(found, backend, name)
-    const problems = problemsIn(findings)
+    const flags = storeFlags(context)
+    const problems = problemsIn(findings).map((problem) => withStoreFlags(problem, flags))
     if (wantsJson(context)) printJson('status', version, { ...jsonOf(report, findings), problems })
     else print(statusText(findings, problems, paletteFor(1, process.env)))
     // The table already shows each peer's reason in its PROBLEM column.

@@ -24,10 +24,22 @@ import {
 } from './read-settings.ts'
 import { commonSettings } from './common-settings.ts'
 import type { SettingTable } from './setting.ts'
+import { flagName } from './variables.ts'
 
 /** `--json` or `MANDATE_JSON`. */
 export function wantsJson(input: SettingInput): boolean {
   return readSetting(commonSettings.json, input, [])?.value === true
+}
+
+/**
+ * The flags that choose the store, for commands that are printed as advice. Without them, a pasted command would act on
+ * the store that the shell's variables name. They hold no secret, because a flag with a password is refused.
+ */
+export function storeFlags(input: SettingInput): readonly string[] {
+  return [commonSettings.backend, commonSettings.config].flatMap((setting) => {
+    const given = givenText(setting, input)
+    return given?.source.startsWith('flag') === true ? [flagName(setting.flag), given.value] : []
+  })
 }
 
 /** The parsed values of a command's own settings. @throws INVALID_OPTIONS with every problem */

@@ -3,7 +3,7 @@ import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { jobHealth, type JobHealth } from '../../jobs/job-health.ts'
 import { hasMemo } from '../../jobs/memos.ts'
 import { readJob, readJobs } from '../../jobs/read-jobs.ts'
-import type { JobRecord } from '../../jobs/record.ts'
+import type { JobRecord, ListedJob } from '../../jobs/record.ts'
 import { durationOf } from '../../jobs/stored-job.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
@@ -11,7 +11,7 @@ import { answerLimitOf, ignoreRefusal } from './read-only-backend.ts'
 
 const NAMES_AT_ONCE = 20
 
-export interface JobReport extends JobRecord {
+export interface JobReport extends ListedJob {
   /** As given to `createJobs` or `mandate run`. */
   readonly name: string
   /** Whether it is a command of `mandate run --once-per`, which `mandate job` cannot control. */

@@ -2,6 +2,7 @@
 import { printable } from '../../input/control-characters.ts'
 import { roughDuration } from '../../input/duration.ts'
 import { hideSecrets } from '../../input/secrets.ts'
+import { withFlags } from '../../input/shell-command.ts'
 import { jobCommand } from '../../jobs/names.ts'
 import { FINE, isWrong } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
@@ -20,6 +21,8 @@ export interface Problem {
   readonly advice: string
   /** For a POSIX shell. Null if no command helps. */
   readonly command: string | null
+  /** A second way out. */
+  readonly alternative?: { readonly advice: string; readonly command: string }
 }
 
 export interface JudgedElection {
@@ -45,7 +48,7 @@ export interface Findings {
   readonly spreads: readonly SpreadReport[]
 }
 
-type Remedy = Pick<Problem, 'advice' | 'command'>
+type Remedy = Pick<Problem, 'advice' | 'command' | 'alternative'>
 
 const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
 const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
@@ -61,6 +64,16 @@ export function problemsIn(findings: Findings): readonly Problem[] {
     ...jobs.filter(({ health }) => isWrong(health)).map((job) => jobProblem(job, at)),
     ...spreads.filter(({ health }) => isWrong(health)).map(spreadProblem),
   ]
+}
+
+/** Adds the flags that choose the store to the problem's commands. */
+export function withStoreFlags(problem: Problem, flags: readonly string[]): Problem {
+  const { command, alternative } = problem
+  return {
+    ...problem,
+    command: command && withFlags(command, flags),
+    ...(alternative && { alternative: { ...alternative, command: withFlags(alternative.command, flags) } }),
+  }
 }
 
 /** An election that nobody asked about and nobody waits for is simply idle, like that of a `tryLead()` between calls. */
@@ -116,6 +129,8 @@ const JOB_HEADLINES = {
   failed: 'failed',
   interrupted: 'was interrupted',
   missed: 'missed a tick',
+  refused: 'cannot run',
+  unreadable: 'cannot be read',
 }
 
 function jobProblem(report: JobReport, nowMs: number): Problem {
@@ -129,10 +144,17 @@ function jobProblem(report: JobReport, nowMs: number): Problem {
 }
 
 function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport, nowMs: number): Remedy {
-  const remedy = (advice: string, verb: string): Remedy => ({
+  const remedy = (advice: string, verb: string) => ({
     advice,
     command: printable(jobCommand(verb, name, job)),
   })
+  if (health.cause === 'refused')
+    return {
+      advice: 'Give the replica this permission. The job then starts without a restart.',
+      command: null,
+    }
+  if (health.cause === 'unreadable')
+    return { advice: 'Nothing is known about the job until this process can read its record.', command: null }
   if (health.cause === 'hung')
     return remedy('If it is only slow, allow for that with timeoutMs. Otherwise end the run:', 'cancel')
   if (health.cause === 'late')
@@ -143,9 +165,14 @@ function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport,
   if (outcome === 'running') return remedy('It is running again. To see its recent runs:', 'show')
   if (retryAt !== null)
     return remedy(`It will be retried in ${roughDuration(retryAt - nowMs)}. To see its recent runs:`, 'show')
+  const alternative = remedy('If it need not run again, dismiss the failure:', 'dismiss')
   // Only `jobs.cron()` keeps the work at hand for a trigger.
-  if (nextTick === null) return remedy('Its scheduler has to run it again. To see its recent runs:', 'show')
-  return remedy(health.cause === 'failed' ? 'Fix the cause, then run it again:' : 'To run it now:', 'trigger')
+  if (nextTick === null)
+    return { ...remedy('Its scheduler has to run it again. To see its recent runs:', 'show'), alternative }
+  return {
+    ...remedy(health.cause === 'failed' ? 'Fix the cause, then run it again:' : 'To run it now:', 'trigger'),
+    alternative,
+  }
 }
 
 function commandRemedy({ name, health }: JobReport): Remedy {

@@ -35,7 +35,9 @@ export function statusText(findings: StatusFindings, problems: readonly Problem[
   const isFine = problems.length === 0 && tables.length > 0
   return [
     headline(findings, palette) + (isFine ? `\n${palette.green('no problems')}` : ''),
-    ...(isExplained ? ['To find out why, run `mandate doctor`.'] : problemTexts(problems, palette)),
+    ...(isExplained
+      ? [`To find out why, run \`${problems[0]?.command ?? 'mandate doctor'}\`.`]
+      : problemTexts(problems, palette)),
     ...(cluster === null ? [] : [peerTable(cluster.peers, backend.type === 'raft')]),
     ...(tables.length > 0 || isExplained ? tables : [whyEmpty(findings)]),
   ].join('\n\n')
@@ -58,9 +60,13 @@ function headline({ backend, cluster }: StatusFindings, palette: Palette): strin
 }
 
 function problemTexts(problems: readonly Problem[], palette: Palette): string[] {
-  const texts = problems.slice(0, PROBLEMS_MAX).map(({ description, advice, command }) => {
-    const lines = [palette.red(`! ${printable(description)}`), `  ${printable(advice)}`]
-    return (command === null ? lines : [...lines, `    ${palette.bold(command)}`]).join('\n')
+  const remedyLines = ({ advice, command }: Pick<Problem, 'advice' | 'command'>): string[] => [
+    `  ${printable(advice)}`,
+    ...(command === null ? [] : [`    ${palette.bold(command)}`]),
+  ]
+  const texts = problems.slice(0, PROBLEMS_MAX).map((problem) => {
+    const remedies = [problem, problem.alternative ?? []].flat()
+    return [palette.red(`! ${printable(problem.description)}`), ...remedies.flatMap(remedyLines)].join('\n')
   })
   const more = problems.length - PROBLEMS_MAX
   return more > 0 ? [...texts, palette.red(`! and ${counted(more, 'more problem')}`)] : texts

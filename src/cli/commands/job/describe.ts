@@ -1,13 +1,12 @@
 /** The text of `mandate job show`. */
 import { printable } from '../../../input/control-characters.ts'
 import { roughDuration } from '../../../input/duration.ts'
-import { jobCommand } from '../../../jobs/names.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { table } from '../../terminal/table.ts'
 
 const HISTORY_COLUMNS = ['TICK', 'OUTCOME', 'ATTEMPT', 'REPLICA', 'DURATION', 'ERROR']
 
-export function describeJob(name: string, record: JobRecord, nowMs: number): string {
+export function describeJob(record: JobRecord, resumeCommand: string, nowMs: number): string {
   const { job, pausedAt, retryAt, timeoutAt, lastSuccessAt, nextTick, error, history } = record
   const when = (ms: number | null): string | null => {
     if (ms === null) return null
@@ -15,9 +14,10 @@ export function describeJob(name: string, record: JobRecord, nowMs: number): str
   }
   const facts = Object.entries({
     job,
-    paused: pausedAt === null ? null : `${when(pausedAt)}; resume with: ${jobCommand('resume', name, job)}`,
+    paused: pausedAt === null ? null : `${when(pausedAt)}; resume with: ${resumeCommand}`,
     'latest run': latestRun(record, when),
     error,
+    dismissed: when(record.dismissedAt ?? null),
     'times out': when(timeoutAt),
     retry: when(retryAt),
     'last success': when(lastSuccessAt) ?? 'never',

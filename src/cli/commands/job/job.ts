@@ -1,12 +1,12 @@
-/** `mandate job ACTION NAME JOB`: shows one scheduled job, or asks its replicas to run, pause, resume or cancel it. */
+/** `mandate job ACTION NAME JOB`: shows one scheduled job, or controls it through the store. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { printable } from '../../../input/control-characters.ts'
 import { formatDuration } from '../../../input/duration.ts'
-import { jobCommand } from '../../../jobs/names.ts'
+import { standingFailure } from '../../../jobs/dismissal.ts'
 import type { JobRecord } from '../../../jobs/record.ts'
 import { version } from '../../../version.ts'
 import type { CommandContext } from '../../config/command.ts'
-import { settingsOf, wantsJson } from '../../config/config.ts'
+import { settingsOf, storeFlags, wantsJson } from '../../config/config.ts'
 import { checkElectionName } from '../../config/election-name.ts'
 import { openReader } from '../../diagnosis/read-only-backend.ts'
 import { jobSettings } from '../../operator/settings.ts'
@@ -19,11 +19,15 @@ import { triggerAndWait } from './trigger.ts'
 type Action = (remote: RemoteJob, record: JobRecord, waitMs: number) => Promise<JobResult>
 
 const ACTIONS = new Map<string, Action>([
-  ['show', async ({ name }, record) => done('shown', describeJob(name, record, Date.now()))],
+  [
+    'show',
+    async (remote, record) => done('shown', describeJob(record, remote.command('resume'), Date.now())),
+  ],
   ['trigger', (remote, _, waitMs) => triggerAndWait(remote, waitMs)],
   ['pause', pauseJob],
   ['resume', resumeJob],
   ['cancel', cancelJob],
+  ['dismiss', dismissFailure],
 ])
 
 export async function job(context: CommandContext): Promise<number> {
@@ -35,7 +39,7 @@ export async function job(context: CommandContext): Promise<number> {
   const { wait } = settingsOf(jobSettings, context)
   const backend = await openReader(context)
   try {
-    const remote = new RemoteJob(backend, name, jobName)
+    const remote = new RemoteJob(backend, name, jobName, storeFlags(context))
     const { outcome, code, text } = await act(remote, await remote.read(), wait)
     if (wantsJson(context)) printJson('job', version, { action, name, outcome, job: await remote.read() })
     if (code !== exitCode.done) tell(text)
@@ -46,13 +50,10 @@ export async function job(context: CommandContext): Promise<number> {
   }
 }
 
-async function pauseJob({ operator, name }: RemoteJob, { job, outcome }: JobRecord): Promise<JobResult> {
-  await operator.pause(job)
+async function pauseJob(remote: RemoteJob, { job, outcome }: JobRecord): Promise<JobResult> {
+  await remote.operator.pause(job)
   const running = outcome === 'running' ? ', but its current run continues' : ''
-  return done(
-    'paused',
-    `job '${job}' is paused${running}. To resume it, run: ${jobCommand('resume', name, job)}`,
-  )
+  return done('paused', `job '${job}' is paused${running}. To resume it, run: ${remote.command('resume')}`)
 }
 
 async function resumeJob({ operator }: RemoteJob, { job, pausedAt }: JobRecord): Promise<JobResult> {
@@ -76,10 +77,34 @@ async function cancelJob(remote: RemoteJob, before: JobRecord, waitMs: number): 
   for (const untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(LOOK_MS)) {
     const record = await remote.readAgain()
     if (record !== undefined && (record.outcome !== 'running' || record.token !== token))
-      return done('cancelled', `${run} has ended`)
+      return done('cancelled', `${run} ${endOf(before, record)}`)
   }
   const text = `${run} has not ended within ${formatDuration(waitMs)}, but the request stays. Its replica may be blocked, run 0.3.0, or lack the permission to read requests`
   return { outcome: 'late', code: exitCode.notElected, text }
+}
+
+/** The record of a run also ends if its work goes on. Only the error tells an abandoned run from a stopped one. */
+function endOf({ tick, triggered, attempt }: JobRecord, { history }: JobRecord): string {
+  const run = history.find(
+    (row) => row.tick === tick && row.triggered === triggered && row.attempt === attempt,
+  )
+  if (run?.error?.includes('was abandoned') === true)
+    return 'was abandoned, because its work did not stop. It may still be running: to end it, restart that replica'
+  return run?.outcome === 'interrupted'
+    ? 'was interrupted. If its replica is alive, its work may still be running'
+    : 'has ended'
+}
+
+async function dismissFailure({ operator }: RemoteJob, record: JobRecord): Promise<JobResult> {
+  const { job } = record
+  const run = standingFailure(record)
+  if (run === undefined) return done('dismissed', `job '${job}' has no failure to dismiss`)
+  await operator.dismiss(job, run)
+  const what = run.outcome === 'missed' ? 'missed tick' : `${run.outcome} run`
+  return done(
+    'dismissed',
+    `the ${what} of ${timeText(run.tick)} is dismissed. Job '${job}' is a problem again if a later run fails`,
+  )
 }
 
 function done(outcome: JobResult['outcome'], text: string): JobResult {

@@ -1,10 +1,11 @@
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { MandateError } from '../../../errors.ts'
 import { createElection } from '../../../index.ts'
+import { withFlags } from '../../../input/shell-command.ts'
 import { controlsOf, triggersIn } from '../../../jobs/controls.ts'
 import { parseList } from '../../../jobs/job-list.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
-import { jobElection, listElection } from '../../../jobs/names.ts'
+import { jobCommand, jobElection, listElection } from '../../../jobs/names.ts'
 import { JobOperator } from '../../../jobs/operator.ts'
 import { checkedBackend, checkJobName } from '../../../jobs/options.ts'
 import { readControls, readJob } from '../../../jobs/read-jobs.ts'
@@ -20,7 +21,15 @@ export const LOOK_MS = 250
 const JOBS_NAMED_MAX = 10
 
 export interface JobResult {
-  readonly outcome: JobOutcome | 'shown' | 'paused' | 'resumed' | 'cancelled' | 'not-taken' | 'late'
+  readonly outcome:
+    | JobOutcome
+    | 'shown'
+    | 'paused'
+    | 'resumed'
+    | 'cancelled'
+    | 'dismissed'
+    | 'not-taken'
+    | 'late'
   readonly code: number
   readonly text: string
 }
@@ -31,10 +40,11 @@ export class RemoteJob {
   readonly job: string
   readonly operator: JobOperator
   readonly #backend: MemoBackend
+  readonly #flags: readonly string[]
   #triggers: readonly number[] = []
 
   /** @throws INVALID_OPTIONS, UNSUPPORTED */
-  constructor(given: Backend<Guarantee>, name: string, job: string) {
+  constructor(given: Backend<Guarantee>, name: string, job: string, flags: readonly string[]) {
     checkJobName(job)
     const backend = checkedBackend(given)
     // The command may run on the same host as a replica, so it must not take that replica's default id.
@@ -48,6 +58,12 @@ export class RemoteJob {
     this.job = job
     this.operator = new JobOperator({ name, backend, leaseMs, controls, offers: () => undefined })
     this.#backend = backend
+    this.#flags = flags
+  }
+
+  /** A command for the same job in the same store. */
+  command(action: string): string {
+    return withFlags(jobCommand(action, this.name, this.job), this.#flags)
   }
 
   /** The ids of the triggers that were stored at the last read. */
@@ -83,7 +99,13 @@ export class RemoteJob {
   }
 
   async #unknownJob(signal: AbortSignal): Promise<MandateError> {
-    const jobs = parseList(await this.#backend.memo.read(listElection(this.name), { signal })).toSorted()
+    const list = parseList(await this.#backend.memo.read(listElection(this.name), { signal }), Date.now())
+    const refusal = list.refusals.get(this.job)
+    if (refusal !== undefined) {
+      const message = `job '${this.job}' has never run, because the store refuses it to '${refusal.replica}': ${refusal.error}`
+      return new MandateError('FORBIDDEN', message, { reason: refusal.error })
+    }
+    const jobs = [...list.jobs].toSorted()
     const more = jobs.length > JOBS_NAMED_MAX ? ` and ${jobs.length - JOBS_NAMED_MAX} more` : ''
     const reason =
       jobs.length === 0

@@ -1,7 +1,6 @@
 /** `mandate job trigger`: stores the request, and follows its run to the last attempt. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { formatDuration, roughDuration } from '../../../input/duration.ts'
-import { jobCommand } from '../../../jobs/names.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import { tell } from '../../terminal/streams.ts'
@@ -44,11 +43,7 @@ function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | un
   return `attempt ${attempt.attempt} failed, and is retried at ${timeText(record.retryAt)}: ${attempt.error}`
 }
 
-function resultOf(
-  { name, job }: RemoteJob,
-  attempt: JobHistoryEntry | undefined,
-  hasBegun: boolean,
-): JobResult {
+function resultOf(remote: RemoteJob, attempt: JobHistoryEntry | undefined, hasBegun: boolean): JobResult {
   if (attempt === undefined && !hasBegun)
     return {
       outcome: 'cancelled',
@@ -56,22 +51,22 @@ function resultOf(
       text: 'the request was cancelled before it was taken',
     }
   if (attempt === undefined) {
-    const text = `the outcome of the run could not be read. Look it up with: ${jobCommand('show', name, job)}`
+    const text = `the outcome of the run could not be read. Look it up with: ${remote.command('show')}`
     return { outcome: 'late', code: exitCode.notElected, text }
   }
   const { outcome, replica, durationMs, error } = attempt
   const verb = outcome === 'interrupted' ? 'was interrupted' : outcome
   const after = durationMs === null ? '' : ` after ${roughDuration(durationMs)}`
-  const text = `job '${job}' ${verb} on '${replica}'${after}${error === null ? '' : `: ${error}`}`
+  const text = `job '${remote.job}' ${verb} on '${replica}'${after}${error === null ? '' : `: ${error}`}`
   if (outcome === 'interrupted') return { outcome, code: exitCode.leadershipLost, text }
   return { outcome, code: outcome === 'succeeded' ? exitCode.done : exitCode.negative, text }
 }
 
-function notTaken({ name, job }: RemoteJob, record: JobRecord | undefined, waitMs: number): JobResult {
+function notTaken(remote: RemoteJob, record: JobRecord | undefined, waitMs: number): JobResult {
   const why =
     record?.outcome === 'running'
       ? `, because the run of ${timeText(record.tick)} is still going on '${record.replica}'. The request runs after that one. To end both, run`
       : '. It stays stored, and runs when a replica of 0.4.0 or later has the job and may read requests. To withdraw it, run'
-  const text = `no replica has taken the request within ${formatDuration(waitMs)}${why}: ${jobCommand('cancel', name, job)}`
+  const text = `no replica has taken the request within ${formatDuration(waitMs)}${why}: ${remote.command('cancel')}`
   return { outcome: 'not-taken', code: exitCode.notElected, text }
 }

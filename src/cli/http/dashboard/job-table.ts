@@ -30,11 +30,14 @@ function jobCell({ job, error }: JobReport): Markup {
   return markup`${label(job)}${why}`
 }
 
-function statusOf({ outcome, health }: JobReport): Markup {
+function statusOf({ outcome, health, dismissedAt }: JobReport): Markup {
+  if (health.cause === 'refused') return badge('bad', 'cannot run')
+  if (health.cause === 'unreadable') return badge('bad', 'unreadable')
   if (health.state === 'paused') return badge('quiet', 'paused')
   if (health.state === 'overdue') return badge('bad', health.cause === 'hung' ? 'hung' : 'overdue')
   if (outcome === 'running') return isWrong(health) ? badge('bad', 'running again') : badge('busy', outcome)
   if (outcome === null) return badge('quiet', 'scheduled')
+  if (dismissedAt !== undefined) return badge('quiet', 'dismissed')
   return badge(isWrong(health) ? 'bad' : 'good', outcome)
 }
 

@@ -50,9 +50,12 @@ export function verdictPanel({ tone, judgement, detail, problems }: Verdict): Ma
 ${items.length === 0 ? '' : markup`<ul>${items}</ul>`}</section>`
 }
 
-function problemItem({ description, advice, command }: Problem): Markup {
-  const toRun = command === null ? '' : markup` <code>${command}</code>`
-  return markup`<li><p>${sentence(description)}</p><p class="advice">${sentence(advice)}${toRun}</p></li>`
+function problemItem(problem: Problem): Markup {
+  const remedies = [problem, problem.alternative ?? []].flat().map(({ advice, command }) => {
+    const toRun = command === null ? '' : markup` <code>${command}</code>`
+    return markup`<p class="advice">${sentence(advice)}${toRun}</p>`
+  })
+  return markup`<li><p>${sentence(problem.description)}</p>${remedies}</li>`
 }
 
 /** Keeps a number on one line with its unit. */
