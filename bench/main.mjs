@@ -13,7 +13,7 @@ const benchmarks = {
   handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 300 },
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections', seconds: 50 },
-  jobs: { about: 'how soon scheduled jobs start', seconds: 70 },
+  jobs: { about: 'scheduled jobs beside job queues, on many replicas and in bursts', seconds: 360 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 40 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },

@@ -9,6 +9,8 @@ const npm = (cwd, ...args) => execFileSync('npm', args, { cwd, stdio: ['ignore',
 
 export const requireAlternative = createRequire(alternatives)
 
+export const versionOf = (name) => manifestIn(alternatives).dependencies[name]
+
 export function installAlternatives() {
   const isInstalled = ([name, version]) => {
     const folder = new URL(`node_modules/${name}/`, alternatives)

@@ -1,9 +1,10 @@
-// A TCP proxy that counts requests, can delay answers, and can silently stop forwarding.
+// A TCP proxy that can count requests, delay answers, and silently stop forwarding.
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
+import { requestCounter } from './requests.mjs'
 
-export async function startProxy({ port, url }, { delayMs = 0 } = {}) {
-  const proxy = { url, packets: 0, isCut: false }
+export async function startProxy({ port, url }, { delayMs = 0, onClient } = {}) {
+  const proxy = { url, isCut: false }
   const forward = (from, to, schedule) => {
     from.on('data', (data) => proxy.isCut || schedule(() => to.write(data)))
     from.on('close', () => proxy.isCut || schedule(() => to.end()))
@@ -13,11 +14,23 @@ export async function startProxy({ port, url }, { delayMs = 0 } = {}) {
   const later = (action) => setTimeout(() => action(), delayMs)
   const listener = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: '127.0.0.1', port, noDelay: true })
-    client.on('data', () => proxy.packets++)
+    onClient?.(client)
     forward(client, server, atOnce)
     forward(server, client, delayMs > 0 ? later : atOnce)
   })
   await once(listener.listen(0, '127.0.0.1').unref(), 'listening')
   proxy.url = url.replace(`:${port}`, `:${listener.address().port}`)
   return proxy
+}
+
+/** Counts the statements of PostgreSQL, or the commands of Redis, in `requests`. */
+export async function startCountingProxy(server) {
+  const [protocol] = server.url.split(':')
+  const counted = { requests: 0 }
+  const onClient = (client) => {
+    const count = requestCounter(protocol)
+    client.on('data', (bytes) => (counted.requests += count(bytes)))
+  }
+  const { url } = await startProxy(server, { onClient })
+  return Object.assign(counted, { url })
 }

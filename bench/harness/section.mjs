@@ -36,14 +36,16 @@ export function openSection(name, stores, otherStores = []) {
     writeFile(path, withBlock(readFileSync(inRoot(path), 'utf8'), block, text))
   }
 
-  function publish(...paragraphs) {
+  function publishIn(block, ...paragraphs) {
     if (failures.size > 0) paragraphs.push(`These measurements failed: ${[...failures].join('; ')}.`)
+    failures.clear()
     paragraphs.push(runOf(`npm run bench ${name}`, machine(), [loadBefore, load()], Date.now()))
     const text = paragraphs.join('\n\n')
     console.log(`\n${text}\n`)
-    writeBlock('docs/performance.md', text)
+    writeBlock('docs/performance.md', text, block)
     writeBlock('docs/performance.md', describeMachine(machine()), 'machine')
   }
 
-  return { quick, stores: only === undefined ? stores : [only], publish, writeBlock, writeFile }
+  const publish = (...paragraphs) => publishIn(name, ...paragraphs)
+  return { quick, stores: only === undefined ? stores : [only], publish, publishIn, writeBlock, writeFile }
 }

@@ -1,6 +1,7 @@
 // Databases on loopback. PostgreSQL and MariaDB flush to disk as they do by default, and Redis keeps nothing.
-import { execFileSync } from 'node:child_process'
+import { execFile } from 'node:child_process'
 import { chownSync } from 'node:fs'
+import { promisify } from 'node:util'
 import { newMariadb } from '../../scripts/servers/mariadb.mjs'
 import { freePorts, temporaryFolder } from '../harness/processes.mjs'
 import { answerTo, flags, installed, serve } from './serve.mjs'
@@ -17,7 +18,7 @@ function folderOfUser() {
 export async function postgres() {
   const { programs } = installed('postgres')
   const cwd = folderOfUser()
-  execFileSync(programs.initdb, ['-D', cwd, '-U', 'mandate', '-A', 'trust'], { ...user, cwd })
+  await promisify(execFile)(programs.initdb, ['-D', cwd, '-U', 'mandate', '-A', 'trust'], { ...user, cwd })
   const [port] = await freePorts(1)
   const url = `postgres://mandate@127.0.0.1:${port}/postgres`
   const { default: pg } = await import('pg')
@@ -27,7 +28,7 @@ export async function postgres() {
     await client.end()
     return true
   }
-  const args = ['-D', cwd, '-k', '', '-p', String(port)]
+  const args = ['-D', cwd, '-k', '', '-p', String(port), '-c', 'max_connections=300']
   // After SIGKILL its shared memory would stay allocated.
   const close = await serve(programs.postgres, args, { ...user, cwd, isReady, stopWith: 'SIGQUIT' })
   return { port, url, close }
