@@ -18,7 +18,10 @@ describe('a published benchmark', () => {
 
   it.each([
     ['README.md', ['handover']],
-    ['docs/performance.md', ['handover', 'faults', 'databases', 'jobs', 'spread', 'cost']],
+    [
+      'docs/performance.md',
+      ['handover', 'faults', 'databases', 'jobs queues', 'jobs replicas', 'jobs', 'spread', 'cost'],
+    ],
   ])('finds its block in %s', (path, names) => {
     const page = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
     for (const name of names) expect(withBlock(page, name, 'new')).toContain(block(name, 'new'))
