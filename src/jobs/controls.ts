@@ -58,7 +58,7 @@ export interface Controls {
 
 export const NO_CONTROLS: Controls = { lastId: 0, entries: [] }
 /** How long a cancellation or a finished pause is kept for replicas that were down. */
-const KEPT_MS = 7 * 86_400_000
+export const KEPT_MS = 7 * 86_400_000
 
 /** Returns undefined if `text` is damaged. */
 export function parseControls(text: string | null): Controls | undefined {

@@ -4,9 +4,10 @@ import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { asSeenAt, controlsText, NO_CONTROLS, parseControls } from './controls.ts'
-import type { Control, Controls, JobControls } from './controls.ts'
+import type { Control, Controls, JobControls, Pause } from './controls.ts'
+import { lostPauses, withPauseRestored, type Sighting } from './lost-pauses.ts'
 import { CLOSE_MS, type MemoBackend } from './memos.ts'
-import { controlsElection } from './names.ts'
+import { controlsElection, jobCommand } from './names.ts'
 import { SharedMemo } from './shared-memo.ts'
 
 type Change = (controls: Controls) => Controls
@@ -38,6 +39,7 @@ export function isRefusal(error: unknown): boolean {
  */
 export class StoredControls {
   readonly #backend: MemoBackend
+  readonly #name: string
   readonly #election: string
   readonly #host: ControlsHost
   readonly #closed = new AbortController()
@@ -46,6 +48,10 @@ export class StoredControls {
   #byJob = new Map<string, Control[]>()
   /** Undefined until the first read has succeeded. */
   #text: string | null | undefined
+  /** It includes the pauses of `#lost`. */
+  #seen: Sighting = { controls: NO_CONTROLS, bytes: 0, atMs: 0 }
+  /** The pauses that the store has lost, until they are written back. */
+  #lost: readonly Pause[] = []
   #failure: OngoingFailure | undefined
   /** When a record could first be read although the controls never could, on the monotonic clock. */
   #unreadSinceMs: number | undefined
@@ -55,6 +61,7 @@ export class StoredControls {
 
   constructor(backend: MemoBackend, name: string, host: ControlsHost) {
     this.#backend = backend
+    this.#name = name
     this.#election = controlsElection(name)
     this.#host = host
   }
@@ -110,7 +117,8 @@ export class StoredControls {
   async update(change: Change, signal?: AbortSignal): Promise<void> {
     this.#closed.signal.throwIfAborted()
     this.#memo ??= new SharedMemo(this.#backend, this.#host.lock(this.#election), (text, changes) => {
-      const changed = changes.reduce((controls, each) => each(controls), this.#parse(text))
+      this.#see(text)
+      const changed = changes.reduce((controls, each) => each(controls), this.#seen.controls)
       return controlsText(changed, this.#backend.env.clock.wallMs())
     })
     const updating = this.#memo.update(change, signal)
@@ -139,6 +147,8 @@ export class StoredControls {
       // A write of this process may have overtaken the read.
       if (this.#text === before) this.#see(text)
       this.#failure = undefined
+      // After a failure, the next read tries again.
+      if (this.#lost.length > 0 && this.#updates.size === 0) this.update((all) => all).catch(() => undefined)
     } catch (error) {
       this.#failure = { error, since: this.#failure?.since ?? this.#backend.env.clock.wallMs() }
       if (!this.#isDenied) throw error
@@ -159,20 +169,36 @@ export class StoredControls {
   }
 
   #see(text: string | null): void {
-    if (text === this.#text) return
+    const atMs = this.#backend.env.clock.wallMs()
+    if (text === this.#text) return void (this.#seen = { ...this.#seen, atMs })
     this.#text = text
+    this.#seen = this.#withLostPauses({
+      controls: this.#parse(text),
+      bytes: Buffer.byteLength(text ?? ''),
+      atMs,
+    })
     const before = this.#byJob
     this.#byJob = new Map()
-    for (const entry of asSeenAt(this.#parse(text), this.#backend.env.clock.wallMs()).entries)
+    for (const entry of asSeenAt(this.#seen.controls, atMs).entries)
       this.#byJob.set(entry.job, [...this.of(entry.job), entry])
     for (const [job, controls] of this.#byJob)
       if (JSON.stringify(controls) !== JSON.stringify(before.get(job))) this.#host.changed(job)
   }
 
+  #withLostPauses(found: Sighting): Sighting {
+    const lost = lostPauses(this.#seen, found)
+    for (const { job } of lost.filter((pause) => !this.#lost.includes(pause))) {
+      const message = `the store has lost the pause of job '${job}', so this replica writes it back. If the job should run, resume it again with: ${jobCommand('resume', this.#name, job)}`
+      this.#backend.env.report({ during: `reading the controls of job '${job}'`, error: new Error(message) })
+    }
+    this.#lost = lost
+    return { ...found, controls: lost.reduce(withPauseRestored, found.controls) }
+  }
+
   #parse(text: string | null): Controls {
     const controls = parseControls(text)
     if (controls !== undefined) return controls
-    const message = `the triggers and pauses in '${this.#election}' are damaged, so paused jobs will run again`
+    const message = `the triggers and pauses in '${this.#election}' are damaged, so triggers are lost, and so are the pauses that no running replica has seen`
     const details = { file: this.#election, offset: 0, reason: 'not the controls of jobs' }
     const error = new MandateError('DATA_CORRUPT', message, details)
     this.#backend.env.report({ during: 'reading the controls of jobs', error })

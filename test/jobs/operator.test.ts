@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { controlsText, NO_CONTROLS, withPause, withResumption } from '../../src/jobs/controls.ts'
+import { lostPauses } from '../../src/jobs/lost-pauses.ts'
 import { deferred } from '../../src/waiting/deferred.ts'
 import {
   DAY_MS,
@@ -255,6 +256,66 @@ describe('pause()', () => {
       .reduce((controls, job, at) => withResumption(controls, job, START + at), paused)
     const text = controlsText(resumed, START)
     expect([0, 1, 399].map((index) => text.includes(`"${jobs[index]}"`))).toEqual([true, false, true])
+  })
+})
+
+describe('a store that loses the controls', () => {
+  async function pausedOnTwo(): Promise<{ world: World; a: Replica; backup: string }> {
+    const world = testWorld()
+    const [a] = ['a', 'b'].map((id) => startFrequent(world, id)) as [Replica]
+    await world.settle(a.jobs.pause('sync'))
+    await world.settle(a.jobs.resume('sync'))
+    const backup = world.space.arbiter.memos.get(CONTROLS)!
+    await world.pass(1000)
+    await world.settle(a.jobs.pause('sync'))
+    await world.pass(POLL_MS)
+    return { world, a, backup }
+  }
+
+  test.each(['flushed', 'restored', 'damaged'])('gets a pause back after it was %s', async (how) => {
+    const { world, a, backup } = await pausedOnTwo()
+    const { memos } = world.space.arbiter
+    if (how === 'flushed') memos.clear()
+    else memos.set(CONTROLS, how === 'restored' ? backup : '{')
+    await world.pass(POLL_MS)
+    startFrequent(world, 'c')
+    await world.pass(MINUTE_MS)
+    expect(world.runs).toEqual([])
+    expect((await recordIn(world, a, 'sync')).pausedAt).toBe(START + 1000)
+    expect(world.failures.map(String)).toContainEqual(expect.stringMatching(/mandate job resume jobs sync$/))
+    await world.settle(a.jobs.resume('sync'))
+    await world.pass(10_000)
+    expect(world.runs).toHaveLength(1)
+  })
+
+  test('gets no trigger back', async () => {
+    const { world } = await pausedOnTwo()
+    const { memos } = world.space.arbiter
+    const trigger = { type: 'trigger', job: 'export', id: START + 2000, isTaken: false }
+    const stored = JSON.parse(memos.get(CONTROLS)!) as { entries: unknown[] }
+    memos.set(CONTROLS, JSON.stringify({ ...stored, entries: [...stored.entries, trigger] }))
+    await world.pass(POLL_MS)
+    memos.delete(CONTROLS)
+    await world.pass(POLL_MS)
+    expect(JSON.parse(memos.get(CONTROLS)!)).toMatchObject({ entries: [{ type: 'pause' }] })
+  })
+
+  test('is not suspected when an ended pause was dropped while a process did not look', async () => {
+    const { world, a } = await pausedOnTwo()
+    const idle = world.start('idle')
+    await world.settle(idle.jobs.pause('sync'))
+    await world.settle(a.jobs.resume('sync'))
+    await world.pass(POLL_MS)
+    a.skewMs = idle.skewMs = 8 * DAY_MS
+    await world.settle(a.jobs.cancel('sync'))
+    await world.settle(idle.jobs.cancel('sync'))
+    expect(world.space.arbiter.memos.get(CONTROLS)).not.toContain('pause')
+  })
+
+  test('is not suspected when a crowded memo drops a pause as it ends', () => {
+    const before = { controls: withPause(NO_CONTROLS, 'sync', START), bytes: 59_990, atMs: START }
+    const now = { controls: NO_CONTROLS, bytes: 59_000, atMs: START }
+    expect([now, { ...now, bytes: 0 }].map((each) => lostPauses(before, each).length)).toEqual([0, 1])
   })
 })
 

@@ -1,0 +1,35 @@
+/** People pause a job because running it does harm, so a pause has to outlast a store that loses data. */
+import { KEPT_MS, type Control, type Controls, type Pause } from './controls.ts'
+import { MEMO_BYTES } from './memos.ts'
+
+/** A version of the controls, and when the store showed it. */
+export interface Sighting {
+  readonly controls: Controls
+  readonly bytes: number
+  readonly atMs: number
+}
+
+/**
+ * The active pauses of `before` that `now` shows neither as active nor as ended. Writers drop an ended pause after a
+ * week, or sooner in a crowded memo, so in those cases its absence proves nothing.
+ */
+export function lostPauses(before: Sighting, now: Sighting): readonly Pause[] {
+  const isCrowded = now.bytes > 0 && Math.max(before.bytes, now.bytes) > MEMO_BYTES / 3
+  if (isCrowded || now.atMs - before.atMs > KEPT_MS / 2) return []
+  const found = pausesIn(now.controls)
+  const isShown = ({ job, from }: Pause): boolean =>
+    found.some((each) => each.job === job && (each.from === from || (each.until ?? Infinity) >= from))
+  return pausesIn(before.controls).filter((pause) => pause.until === undefined && !isShown(pause))
+}
+
+/** Puts a pause back in its place among the triggers, which decides whose retries it ends. */
+export function withPauseRestored(controls: Controls, pause: Pause): Controls {
+  const isLater = (entry: Control): boolean => entry.type === 'trigger' && entry.id > pause.from
+  const { entries } = controls
+  const at = entries.findIndex(isLater)
+  return { ...controls, entries: entries.toSpliced(at === -1 ? entries.length : at, 0, pause) }
+}
+
+function pausesIn({ entries }: Controls): Pause[] {
+  return entries.filter((entry) => entry.type === 'pause')
+}
