@@ -74,6 +74,7 @@ export type {
   OperatorAnswer,
   OperatorRequest,
   HandoverRequest,
+  ReleaseNotices,
   Renewal,
   Session,
   SessionRequest,

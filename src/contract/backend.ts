@@ -121,6 +121,22 @@ export interface Memo {
    * this call found `from` and stored `to`. Any other result says nothing, so call `read` to find out what is stored.
    */
   write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
+  /**
+   * Calls `listener` when the election is released, which a writer of its memo does last, and when such a notice may have
+   * been missed. Offer it only if listening costs no requests. Without it, the memo is polled.
+   */
+  onRelease?(
+    election: string,
+    listener: () => void,
+    o: { readonly signal: AbortSignal },
+  ): Promise<ReleaseNotices>
+}
+
+/** The subscription of `Memo.onRelease`. */
+export interface ReleaseNotices {
+  /** Whether the notices of other processes arrive at present. */
+  arrive(): boolean
+  close(): void | Promise<void>
 }
 
 export interface MemoChange {

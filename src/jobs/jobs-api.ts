@@ -21,8 +21,8 @@ export interface Jobs {
   readonly cron: (job: string, expression: string, work: JobWork, options?: CronOptions) => void
   /**
    * Asks for one tick on behalf of another scheduler. `tick` is the planned time, as a date or in ms since 1970, and must
-   * be the same on all replicas. Resolves with the value of `work`, or with undefined if the tick did not run here.
-   * A job keeps the options of its first call.
+   * be the same on all replicas. Resolves with the value of `work`, or with undefined if the tick did not run here
+   * or another replica has taken over its retry. A job keeps the options of its first call.
    * @throws the error of `work`; TIMEOUT after `timeoutMs`; CANCELLED after `cancel()`; the store's error if it has refused access from the start, or still fails after
    * `catchUpMs`; INVALID_OPTIONS, INVALID_NAME, CLOSED
    */

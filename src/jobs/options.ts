@@ -27,7 +27,8 @@ export interface JobOptions {
   readonly leaseMs?: number | undefined
   /**
    * How often a failed run starts again, on any replica, until the next tick is due. The delay is 5 s at first, and grows
-   * fourfold up to 15 minutes. A run that was cancelled or abandoned is never retried.
+   * fourfold up to 15 minutes. Work that throws after it has lost its lease is retried too, unless `onInterrupted` is
+   * `repeat`. A run that was cancelled or abandoned is never retried.
    * @default 0
    */
   readonly retries?: number | undefined

@@ -42,7 +42,10 @@ export interface JobRecord {
   readonly previousTick: number | null
   /** Null unless the job was registered with `jobs.cron()`. */
   readonly nextTick: number | null
-  /** How often each outcome has occurred since the record was created. */
+  /**
+   * How often each outcome has occurred since the record was created. One outage adds at most about 100 missed ticks. A
+   * run that a standby called interrupted also counts with its true outcome, if its replica delivers that later.
+   */
   readonly counts: Readonly<Record<JobOutcome, number>>
   /** Whether `trigger()` asked for the latest run. */
   readonly triggered: boolean

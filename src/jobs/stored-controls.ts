@@ -1,22 +1,17 @@
 import type { OngoingFailure } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
-import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { asSeenAt, controlsText, NO_CONTROLS, parseControls } from './controls.ts'
 import type { Control, Controls, JobControls, Pause } from './controls.ts'
 import { lostPauses, withPauseRestored, type Sighting } from './lost-pauses.ts'
 import { CLOSE_MS, type MemoBackend } from './memos.ts'
 import { controlsElection, jobCommand } from './names.ts'
+import { pollControls } from './poll-controls.ts'
 import { SharedMemo } from './shared-memo.ts'
 
 type Change = (controls: Controls) => Controls
 
-const POLL_MIN_MS = 2000
-/** A backend with a very long lease is meant to be asked rarely. */
-const POLLS_PER_LEASE = 20
-/** Each refused request may be a line in an audit log. */
-const REFUSED_POLL_MS = 60_000
 /** A store of the user's own may refuse access with any error, so ticks wait only this long for the first read. */
 const FIRST_READ_MS = 10_000
 const NONE: JobControls = []
@@ -35,7 +30,7 @@ export function isRefusal(error: unknown): boolean {
 
 /**
  * The controls of all jobs of one name in the store, and this replica's copy of them. One poll keeps the copy current for
- * any number of jobs. A watch would be quicker, but not every store has one, and on MongoDB it slows down other writes.
+ * any number of jobs.
  */
 export class StoredControls {
   readonly #backend: MemoBackend
@@ -155,17 +150,15 @@ export class StoredControls {
     }
   }
 
-  async #poll(): Promise<void> {
-    const { env, timing } = this.#backend
-    const { signal } = this.#closed
-    const pollMs = Math.max(POLL_MIN_MS, timing.leaseMs / POLLS_PER_LEASE)
-    for (;;) {
-      const isRefused = isRefusal(this.#failure?.error)
-      await pauseAtMost(env.clock, isRefused ? Math.max(pollMs, REFUSED_POLL_MS) : pollMs, signal)
-      if (signal.aborted) return
-      // The session reports outages, and `failure` keeps this one.
+  #poll(): Promise<void> {
+    const read = async (): Promise<void> => {
+      // A request that is under way may have been answered before the change. The session reports outages.
+      await this.#reading?.catch(() => undefined)
       await this.refresh().catch(() => undefined)
     }
+    const state = () =>
+      this.#failure === undefined ? 'read' : isRefusal(this.#failure.error) ? 'refused' : 'failed'
+    return pollControls(this.#backend, this.#election, { read, state }, this.#closed.signal)
   }
 
   #see(text: string | null): void {

@@ -15,6 +15,7 @@ import type {
   Guarantee,
   LeaseTiming,
   Memo,
+  ReleaseNotices,
   Observer,
   OperatorAnswer,
   OperatorRequest,
@@ -137,6 +138,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
         read: (election, o) => this.#onMemo(o, (memo, limited) => memo.read(election, limited)),
         write: (election, change, o) =>
           this.#onMemo(o, (memo, limited) => memo.write(election, change, limited)),
+        ...(next.memo.onRelease !== undefined && { onRelease: (...request) => this.#onRelease(...request) }),
       }
     this.#driver = new SharedResource<BackendDriver<G>>({
       open: async (o) => {
@@ -340,6 +342,18 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     } finally {
       await driver.release()
     }
+  }
+
+  async #onRelease(
+    election: string,
+    listener: () => void,
+    o: { readonly signal: AbortSignal },
+  ): Promise<ReleaseNotices> {
+    if (this.#closing !== undefined) throw backendClosed()
+    return this.#onDriver(o, async (driver) => {
+      const notices = await driver.value.memo!.onRelease!(election, listener, o)
+      return { arrive: () => notices.arrive(), close: () => inTurn(async () => notices.close(), driver) }
+    })
   }
 
   async #requestHandover(request: OperatorRequest, o: Cancellable): Promise<OperatorAnswer> {

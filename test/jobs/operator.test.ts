@@ -133,7 +133,7 @@ describe('trigger()', () => {
     const answered = deferred<void>()
     const { read } = a.backend.memo!
     vi.spyOn(a.backend.memo!, 'read').mockImplementationOnce((name, o) =>
-      read(name, o).finally(() => answered.promise),
+      read(name, o).then((text) => answered.promise.then(() => text)),
     )
     await world.pass(POLL_MS)
     b.resume()

@@ -51,6 +51,16 @@ export class DatabaseDriver implements StoreDriver {
       const name = memoName(election)
       return (await this.#host.swaps.add({ name, from, to }, o.signal)).has(name) ? MEMO_STORED : undefined
     },
+    onRelease: async (election, listener) => {
+      const { notices } = this.#host
+      // A notice without a session stands for a gap, in which any change may have been missed.
+      const close = notices.listen(
+        election,
+        ({ by, freed }) => (freed !== undefined || by === '') && listener(),
+      )
+      // A table that asks for notices only while somebody waits may stop doing so at any time.
+      return { arrive: () => notices.arrive && notices.onAwaited === undefined, close }
+    },
   }
   readonly #host: DatabaseHost
   readonly #sweeper: Sweeper
