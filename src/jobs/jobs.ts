@@ -53,7 +53,9 @@ class ReplicaJobs implements Jobs {
   readonly #jobs = new Map<string, Job>()
   /** Unscheduled jobs whose last run may still be under way, with the end of their `close()`. */
   readonly #retiring = new Map<Job, Promise<void>>()
-  readonly #expressions = new CronExpressions()
+  readonly #expressions = new CronExpressions((doubt) =>
+    this.#settings.env.report({ during: 'scheduling a job', error: new Error(doubt), isAdvice: true }),
+  )
   readonly #nodeCron = new NodeCronCoordinator((job, tick, work) =>
     this.#ask(job, {}, tick, work, 'node-cron'),
   )
