@@ -71,6 +71,26 @@ describe('a replica on which all keys fail', () => {
     await world.cluster.until(() => healthy.spread.state.ledKeys === 12, LEASE_MS + 100)
   })
 
+  it('steps aside if some of its attempts fail slowly, so that one key always seems to run', async () => {
+    world.keys = tenants(40)
+    let attempts = 0
+    const work = () => sleep(++attempts % 7 === 0 ? 30_000 : 50).then(() => Promise.reject(refused))
+    const broken = world.add({ work, onError: () => 'retry' })
+    add(() => false)
+    await world.cluster.run(broken.spread.joined)
+    await untilAside(broken, 180_000)
+  })
+
+  it('steps aside again if it gets a single key on its return', async () => {
+    world.keys = tenants(4)
+    const [broken] = await startBroken()
+    await untilAside(broken, 25_000)
+    world.setKeys(tenants(2))
+    await world.cluster.until(() => broken.spread.state.failingKeys === 1, 140_000)
+    await untilAside(broken, 25_000)
+    await world.cluster.until(() => world.loads().join() === '0,2', 100)
+  })
+
   it('keeps its share once it is repaired', async () => {
     let isBroken = true
     const [broken] = await startBroken(() => isBroken)
@@ -78,7 +98,7 @@ describe('a replica on which all keys fail', () => {
     isBroken = false
     await world.cluster.advance(200_000)
     expect(world.loads()).toEqual([6, 6])
-    expect(await seatOf(broken)).toEqual({ isRunning: true, failingKeys: 0, examples: [], aside: null })
+    expect(await seatOf(broken)).toEqual({ isRunning: true, chronicKeys: 0, examples: [], aside: null })
   })
 
   it('comes back at once if no other replica is left', async () => {
@@ -131,7 +151,7 @@ describe('no key moves', () => {
     add(() => false)
     await world.cluster.advance(60_000)
     expect(movedKeys()).toEqual([])
-    expect(await seatOf(partly)).toMatchObject({ isRunning: false, failingKeys: 5, aside: null })
+    expect(await seatOf(partly)).toMatchObject({ isRunning: false, chronicKeys: 5, aside: null })
   })
 
   it('if the only slot of a replica fails', async () => {
@@ -147,20 +167,20 @@ describe('the report on a seat', () => {
     const failing = new Set(['tenant-3', 'tenant-4'])
     const replica = add((key) => failing.has(key))
     await world.cluster.advance(7000)
-    expect(await seatOf(replica)).toMatchObject({ isRunning: true, failingKeys: 2 })
+    expect(await seatOf(replica)).toMatchObject({ isRunning: true, chronicKeys: 2 })
     world.setKeys(tenants(4))
     await world.cluster.advance(2000)
     expect((await seatOf(replica)).examples).toEqual([{ key: 'tenant-3', error: refused.message }])
     failing.clear()
-    await world.cluster.advance(30_000)
-    expect(await seatOf(replica)).toMatchObject({ failingKeys: 0, examples: [] })
+    await world.cluster.advance(80_000)
+    expect(await seatOf(replica)).toMatchObject({ chronicKeys: 0, examples: [] })
   })
 
   it('leaves out a key that fails once', async () => {
     const failing = new Set(['tenant-3'])
     const replica = add((key) => failing.delete(key))
     await world.cluster.advance(5000)
-    expect(await seatOf(replica)).toMatchObject({ failingKeys: 0 })
+    expect(await seatOf(replica)).toMatchObject({ chronicKeys: 0 })
   })
 })
 

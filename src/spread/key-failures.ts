@@ -6,16 +6,13 @@ import { slotOf } from './slots.ts'
 
 /** A key counts as failing after this many failures in a row. Fewer are normal while a connection is being reopened. */
 const FAILURES_MIN = 3
-/** An attempt has recovered once it has run for this long, and for twice as long as the attempt that failed. */
-const RECOVERED_MIN_MS = 10_000
-/** Work that has run for this long has recovered in any case, so its next failure counts as the first. */
+/** Work that has run for this long has recovered, so its next failure counts as the first. */
 export const RECOVERED_MS = 60_000
 
 interface Streak {
   readonly error: string
   readonly failures: number
   readonly failedAtMs: number
-  readonly proofMs: number
   /** Infinity while the key waits for its next attempt. */
   recoveredAtMs: number
 }
@@ -24,12 +21,12 @@ export interface FailureSummary {
   /** How many keys this replica holds, failing or not. */
   readonly heldKeys: number
   readonly isRunning: boolean
-  readonly failingKeys: number
+  /** How many keys keep failing. */
+  readonly chronicKeys: number
   readonly examples: readonly KeyFailure[]
-  /**
-   * Set if all keys keep failing and they span more than one slot: the monotonic time since which each has failed at
-   * least once more. A single slot says nothing about the replica, because it may hold just one bad key.
-   */
+  /** Whether its keys lie in more than one slot. */
+  readonly spansSlots: boolean
+  /** Set if all keys keep failing: the monotonic time since which each has failed at least once more. */
   readonly allFailedSinceMs: number | undefined
 }
 
@@ -46,18 +43,16 @@ export class KeyFailures {
   started(key: string): void {
     this.#held.add(key)
     const streak = this.#streaks.get(key)
-    if (streak !== undefined) streak.recoveredAtMs = this.#clock.monotonicMs() + streak.proofMs
+    if (streak !== undefined) streak.recoveredAtMs = this.#clock.monotonicMs() + RECOVERED_MS
   }
 
-  /** `failures` counts those in a row, and `durationMs` is how long the attempt took. */
-  failed(key: string, error: unknown, failures: number, durationMs: number): void {
-    const proofMs = Math.min(RECOVERED_MS, Math.max(RECOVERED_MIN_MS, 2 * durationMs))
+  /** `failures` counts those in a row. */
+  failed(key: string, error: unknown, failures: number): void {
     const failedAtMs = this.#clock.monotonicMs()
     this.#streaks.set(key, {
       error: storedError(error),
       failures,
       failedAtMs,
-      proofMs,
       recoveredAtMs: Infinity,
     })
   }
@@ -73,12 +68,13 @@ export class KeyFailures {
       if (recoveredAtMs <= nowMs) this.#streaks.delete(key)
     const failing = [...this.#streaks].filter(([, { failures }]) => failures >= FAILURES_MIN)
     const heldKeys = this.#held.size
-    const isBroken = failing.length === heldKeys && spansSlots(this.#held)
+    const isBroken = failing.length === heldKeys && heldKeys > 0
     return {
       heldKeys,
       isRunning: heldKeys > 0 && 2 * this.#streaks.size <= heldKeys,
-      failingKeys: failing.length,
+      chronicKeys: failing.length,
       examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error })),
+      spansSlots: spansSlots(this.#held),
       allFailedSinceMs: isBroken
         ? failing.reduce((oldestMs, [, { failedAtMs }]) => Math.min(oldestMs, failedAtMs), nowMs)
         : undefined,

@@ -64,7 +64,7 @@ export class KeyRunner {
       const { error } = outcome
       const durationMs = clock.monotonicMs() - startedAtMs
       attempt = durationMs >= RECOVERED_MS ? 1 : attempt + 1
-      this.failures.failed(key, error, attempt, durationMs)
+      this.failures.failed(key, error, attempt)
       const isNews = attempt === 1 || messageOf(error) !== lastMessage
       lastMessage = messageOf(error)
       if (isNews && this.#options.onError === undefined)
