@@ -148,7 +148,8 @@ function parseLines(text: string): readonly Line[] {
 export function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0)
-    if (process.platform !== 'linux') return true
+    if (process.platform !== 'linux')
+      return !execFileSync('ps', ['-o', 'stat=', '-p', String(pid)], { encoding: 'utf8' }).includes('Z')
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1')
     return !/^[ZX]/.test(stat.slice(stat.lastIndexOf(')') + 2))
   } catch {
