@@ -4,7 +4,7 @@ services:
     image: node:22
     # Your own image has mandate and your program in it.
     volumes: ['../..:/app:ro']
-    command: node /app/bin/mandate.js run billing -- sh -c 'echo "$$HOSTNAME works"; exec sleep infinity'
+    command: node /app/bin/mandate.js run billing --stop-timeout 15s -- sh -c 'echo "$$HOSTNAME works"; exec sleep infinity'
     environment:
       MANDATE_BACKEND: raft://?discover=dns:billing:7401&expect=3&secret-file=/run/secrets/peers
     secrets: [peers]

@@ -44,7 +44,7 @@ spec:
           # Holds your program and mandate: see docs/backends/kubernetes.md.
           image: billing:latest
           command: ['mandate']
-          args: ['run', 'billing', '--http', ':4040', '--', 'node', 'main.js']
+          args: ['run', 'billing', '--http', ':4040', '--stop-timeout', '15s', '--', 'node', 'main.js']
           env:
             - name: MANDATE_BACKEND
               value: 'raft://?discover=dns:billing-peers:7401&expect=3&data=/data/mandate&secret-file=/etc/billing/secret'

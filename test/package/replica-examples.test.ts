@@ -59,7 +59,8 @@ it.each([
 ])('%s gives a replica the time that it needs to stop', (name, setting) => {
   const page = readFileSync(join(root, 'docs/backends/discovery.md'), 'utf8')
   const [, least] = /at least (\d+) s to stop/.exec(page) ?? []
-  expect(Number(setting.exec(read(name))?.[1])).toBeGreaterThanOrEqual(Number(least))
+  const [, command] = /--stop-timeout\W+(\d+)s/.exec(read(name)) ?? []
+  expect(Number(setting.exec(read(name))?.[1])).toBeGreaterThanOrEqual(Number(command) + Number(least))
 })
 
 it('autoscaling.js names the instances of the group', async () => {

@@ -8,7 +8,7 @@ spec:
     metadata: { labels: { app: billing } }
     spec:
       serviceAccountName: billing-election
-      # Longer than the program's grace and the 7 s that resigning may take.
+      # Longer than the program takes to stop, plus the 7 s that resigning may take.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -25,7 +25,7 @@ spec:
           image: billing:latest
           # The first process of the container: it passes signals on, and collects orphans.
           command: ['mandate']
-          args: ['run', 'billing', '--http', ':4040', '--', 'node', 'main.js']
+          args: ['run', 'billing', '--http', ':4040', '--stop-timeout', '20s', '--', 'node', 'main.js']
           env:
             - name: MANDATE_BACKEND
               value: 'k8s://default?leader-label=mandate.dev/leader=billing&events=true'

@@ -8,7 +8,7 @@ spec:
     metadata: { labels: { app: billing } }
     spec:
       serviceAccountName: billing-election
-      # Longer than the program's grace and the 7 s that resigning may take.
+      # Longer than the program takes to stop, plus the 7 s that resigning may take.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true

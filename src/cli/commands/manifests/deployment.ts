@@ -4,6 +4,9 @@ import type { ManifestPlan } from './plan.ts'
 
 const containersOf = { run: runContainers, sidecar: sidecarContainers, jobs: jobsContainers }
 
+/** Resigning may take another 7 s, which still leaves the stop within the pod's 30 s. */
+const STOP_TIMEOUT = '20s'
+
 export function deployment(plan: ManifestPlan): string {
   const { namespace, replicas } = plan
   const name = yamlName(plan.name)
@@ -18,7 +21,7 @@ spec:
     metadata: { labels: { app: ${name} } }
     spec:
       serviceAccountName: ${plan.name}-election
-      # Longer than the program's grace and the 7 s that resigning may take.
+      # Longer than the program takes to stop, plus the 7 s that resigning may take.
       terminationGracePeriodSeconds: 30
       securityContext:
         runAsNonRoot: true
@@ -38,7 +41,8 @@ function runContainers(plan: ManifestPlan): string {
   // The default grace period of `run` is as long as this preset's whole lease, so it has to be shortened.
   const grace = preset === 'fast' ? ['--grace', '200ms'] : []
   const http = probes ? ['--http', ':4040'] : []
-  const args = ['run', name, ...http, ...grace, '--', ...command.map(keepDollars)].map(quoted).join(', ')
+  const options = [...http, ...grace, '--stop-timeout', STOP_TIMEOUT]
+  const args = ['run', name, ...options, '--', ...command.map(keepDollars)].map(quoted).join(', ')
   return `      containers:
         - name: ${yamlName(name)}
           # Holds your program and mandate: see docs/backends/kubernetes.md.
@@ -59,7 +63,8 @@ function jobsContainers(plan: ManifestPlan): string {
           image: ${yamlName(plan.image)}
           command: [${plan.command.map(keepDollars).map(quoted).join(', ')}]
           env:
-${candidateEnv(plan)}
+            # Your program has to pass it on: await backendFromUrl(process.env.MANDATE_BACKEND)
+${backendEnv(plan)}
 ${programMounts}
 ${hardening}`
 }
@@ -92,7 +97,7 @@ ${programMounts}
 ${hardening}`
 }
 
-function candidateEnv({ namespace, preset, name, service, events }: ManifestPlan): string {
+function backendEnv({ namespace, preset, name, service, events }: ManifestPlan): string {
   const keys = [
     ...(preset === 'default' ? [] : [`preset=${preset}`]),
     ...(service ? [`leader-label=mandate.dev/leader=${name}`] : []),
@@ -100,7 +105,12 @@ function candidateEnv({ namespace, preset, name, service, events }: ManifestPlan
   ]
   const url = `k8s://${namespace}${keys.length === 0 ? '' : `?${keys.join('&')}`}`
   return `            - name: MANDATE_BACKEND
-              value: '${url}'
+              value: '${url}'`
+}
+
+/** Only the `mandate` command reads these variables. */
+function candidateEnv(plan: ManifestPlan): string {
+  return `${backendEnv(plan)}
             - { name: MANDATE_LOG_FORMAT, value: json }
             - { name: MANDATE_CANDIDATE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }

@@ -84,6 +84,18 @@ describe('the objects', () => {
     },
   )
 
+  it('leave `run` over 7 s to resign after its stop timeout', () => {
+    const text = JSON.stringify(objects({}))
+    const [, stop] = /"--stop-timeout","(\d+)s"/.exec(text) ?? []
+    const [, pod] = /"terminationGracePeriodSeconds":(\d+)/.exec(text) ?? []
+    expect(Number(pod) - Number(stop)).toBeGreaterThan(7)
+  })
+
+  it('give a program with jobs no variable that only the command reads', () => {
+    const containers = [{ env: [{ name: 'MANDATE_BACKEND' }] }]
+    expect(objects({ jobs: 'report' }).at(-1)).toMatchObject({ spec: { template: { spec: { containers } } } })
+  })
+
   it('grant nothing that was not asked for', () => {
     const plain = JSON.stringify(objects({}))
     for (const right of ['pods/status', 'events', 'FlowSchema']) expect(plain).not.toContain(right)
@@ -101,7 +113,7 @@ describe('the objects', () => {
   it('keep a command exactly as it is', () => {
     const all = objects({ command: `node -e 'x: "#1"' {a} --to="b c" ""` })
     expect(JSON.stringify(all)).toContain(
-      JSON.stringify(['run', 'billing', '--', 'node', '-e', 'x: "#1"', '{a}', '--to=b c', '']),
+      JSON.stringify(['--', 'node', '-e', 'x: "#1"', '{a}', '--to=b c', '']).slice(1),
     )
   })
 })
