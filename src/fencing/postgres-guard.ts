@@ -203,8 +203,8 @@ function warnOfWait({ election }: Fence): void {
   const holders = `SELECT pid FROM pg_locks WHERE locktype = 'advisory' AND classid = ${LOCK_CLASS} AND granted`
   const text =
     `postgresGuard: the leader of '${election}' waits for an open transaction of an earlier leader, or for its own first one. ` +
-    `If an earlier leader hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}. ` +
-    `If the replicas have different logins, ${REMEDY}`
+    `If the replicas have different logins, ${REMEDY}. ` +
+    `If an earlier leader hangs, end it, or call pg_terminate_backend for its connection, which is among: ${holders}`
   process.emitWarning(text, { type: 'MandateWarning' })
 }
 
