@@ -26,6 +26,7 @@ const { storeDriver, capabilities } = await exampleFile<Documented>('custom-back
 const skip = [
   'with a memo, a tick of a job runs once, and its record outlives the replicas',
   'with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried',
+  'with a memo, a run that throws for its lost lease is retried, although a standby has called it interrupted',
 ].map((claim) => ({ case: claim, reason: 'it has no memo' }))
 const skipped = [
   'it has no memo',

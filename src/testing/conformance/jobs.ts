@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict'
 
+import type { Backend } from '../../contract/backend.ts'
 import { MEMO_STORED } from '../../contract/memo.ts'
 import type { Jobs, JobWork } from '../../jobs/index.ts'
 import { ELECTION } from './member.ts'
@@ -27,9 +28,9 @@ const unless = ({ guarantee }: Scene['capabilities']): string | undefined =>
   String(guarantee) === 'advisory' ? 'it may have two leaders' : undefined
 
 /** Undefined if the backend has no memo, which is optional. */
-async function replica(scene: Scene, id: string): Promise<Jobs | undefined> {
+async function replica(scene: Scene, id: string, given?: Backend): Promise<Jobs | undefined> {
   const { exclusivity, leaseMs } = scene
-  const backend = await scene.process(id)
+  const backend = given ?? (await scene.process(id))
   if (backend.memo === undefined) {
     scene.skipReason = 'it has no memo'
     return undefined
@@ -116,6 +117,33 @@ export const jobs = theme('jobs', ({ it, when }) => {
         if (result === MEMO_STORED)
           assert.deepEqual({ before, found }, { before: from, found: to }, `the write of ${to} was confirmed`)
       }
+    })
+  })
+
+  when({ mode: 'time', needs: ['disconnect'], unless }, () => {
+    it('with a memo, a run that throws for its lost lease is retried, although a standby has called it interrupted', async (scene) => {
+      const backend = await scene.process('a')
+      const [a, b] = [await replica(scene, 'a', backend), await replica(scene, 'b')]
+      if (a === undefined || b === undefined) return
+      const work: JobWork = ({ signal, attempt }) =>
+        attempt > 1
+          ? 'retried'
+          : new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)))
+      const running = a.run(JOB, 1, work, { retries: 1 })
+      running.catch(() => undefined)
+      await scene.until('the run begins', () => a.state.running.includes(JOB))
+      await scene.disconnect({ backend })
+      await scene.outcome('b calls the run interrupted', b.run(JOB, 1, work, { retries: 1 }), scene.expiryMs)
+      await scene.reconnect({ backend })
+      const withinMs = scene.expiryMs + RETRY_AND_POLL_MS
+      assert.equal(await scene.outcome('the retry', running, withinMs), 'retried')
+      await scene.outcome('a ends', a.close(), withinMs)
+      const record = await scene.outcome('reading the record', b.last(JOB))
+      assert.deepEqual(
+        record?.history.map(({ outcome }) => outcome),
+        ['succeeded', 'failed'],
+      )
+      await scene.outcome('b ends', b.close())
     })
   })
 })
