@@ -103,6 +103,23 @@ export const jobs = theme('jobs', ({ it, when }) => {
       await scene.outcome('the operator ends', operator.close())
     })
 
+    it('with a memo, a process that has no session reads it, also beside a short observation', async (scene) => {
+      const a = await scene.candidate('a')
+      if (a.backend.memo === undefined) return
+      const { token, signal } = await scene.campaign(a)
+      const { memo } = a.backend
+      await scene.outcome('reading', memo.read(ELECTION, { signal }))
+      await scene.outcome('writing', memo.write(ELECTION, { from: null, to: 'one', token }, { signal }))
+      const reader = await scene.process('reader')
+      const read = (): Promise<string | null> => reader.memo!.read(ELECTION, { signal })
+      assert.equal(await scene.outcome('reading without a session', read()), 'one')
+      const observed = reader.shareObserver({}).then((share) => share.leave())
+      assert.equal(
+        (await scene.outcome('reading while observing', Promise.all([read(), observed])))[0],
+        'one',
+      )
+    })
+
     it('with a memo, a write is confirmed only if it has matched and is stored', async (scene) => {
       const a = await scene.candidate('a')
       const { memo } = a.backend
