@@ -61,7 +61,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   readonly #added: AddedPeers
   /** Each `current()` opens a link, which begins with the peer that served the last one. */
   readonly #forReaders: PeerRound = { order: [], position: 0 }
-  /** Each peer's shared link for requests about memos. */
+  /** The shared link for requests about memos, by role and peer. */
   readonly #memoQuestions = new Map<string, PeerQuestions>()
   #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
 
@@ -176,20 +176,23 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (status !== undefined && 'reason' in status) return status
     if (status !== undefined) return { type: 'status', id: 1, status }
     const mayWaitLonger = timeoutMs === undefined && memo === undefined
-    return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer)).ask({
-      election: election ?? null,
-      memo,
-      signal,
-      timeoutMs: timeoutMs ?? this.#answerMs,
-      connectedMs: mayWaitLonger ? Math.max(this.#answerMs, CONNECTED_ANSWER_MS) : undefined,
-    })
+    return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer, memo)).ask(
+      {
+        election: election ?? null,
+        memo,
+        signal,
+        timeoutMs: timeoutMs ?? this.#answerMs,
+        connectedMs: mayWaitLonger ? Math.max(this.#answerMs, CONNECTED_ANSWER_MS) : undefined,
+      },
+    )
   }
 
   /** Many schedules may be due together, and a handshake for each question would cost them their leases. */
-  #memoQuestionsTo(peer: string): PeerQuestions {
-    const shared = this.#memoQuestions.get(peer)
-    const questions = shared?.hasRoom === true ? shared : this.#questionsTo(peer, 'candidate')
-    this.#memoQuestions.set(peer, questions)
+  #memoQuestionsTo(peer: string, { newest }: MemoField): PeerQuestions {
+    const role = newest === undefined ? 'observer' : 'candidate'
+    const shared = this.#memoQuestions.get(`${role} ${peer}`)
+    const questions = shared?.hasRoom === true ? shared : this.#questionsTo(peer, role)
+    this.#memoQuestions.set(`${role} ${peer}`, questions)
     return questions
   }
 

@@ -38,6 +38,20 @@ it('every majority sees what another majority has stored', async () => {
   expect(await read('ac')).toBe('one')
 })
 
+it('a key that may not write reads the newest version, although it cannot write it back', async () => {
+  const newest = { token: 1n, number: 1, text: 'one' }
+  const observer = new PeerMemos({ a: 'a:1', b: 'b:1' }, (peer, { memo }) =>
+    Promise.resolve(
+      memo?.newest === undefined
+        ? { type: 'status', id: 1, status: { ...status, peer }, memo: peer === 'a' ? { newest } : {} }
+        : { kind: 'permissions', reason: 'not a candidate' },
+    ),
+  )
+  expect(await observer.read('jobs', { signal })).toBe('one')
+  const writing = observer.write('jobs', { from: 'one', to: 'two', token: 1n }, { signal })
+  await expect(writing).rejects.toMatchObject({ code: 'FORBIDDEN' })
+})
+
 it('a value that one peer has stored is seen either by no reader, or by all later ones', async () => {
   const { client, read } = threePeers()
   const writer = client('c')

@@ -5,7 +5,7 @@
  */
 import type { MemoVersion } from '../../cluster/wire/fields.ts'
 import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.ts'
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
@@ -61,8 +61,17 @@ export class PeerMemos implements Memo {
     this.#known.set(election, newest)
     // Write the newest version back first, so that every later majority sees what this process acts on.
     if (answers.some((answer) => newerOf(answer, newest) !== answer))
-      await settledOrAborted(this.#exchange(election, newest), signal)
+      await settledOrAborted(this.#writeBack(election, newest), signal)
     return newest.text
+  }
+
+  /** An observer's key may not write. It may not lead either, so nothing depends on what it has read. */
+  async #writeBack(election: string, newest: MemoVersion): Promise<void> {
+    try {
+      await this.#exchange(election, newest)
+    } catch (error) {
+      if (!isMandateError(error, 'FORBIDDEN')) throw error
+    }
   }
 
   async write(election: string, { from, to, token }: MemoChange, { signal }: Cancellable): Promise<void> {
@@ -128,6 +137,7 @@ export class PeerMemos implements Memo {
     const tally = new MemoTally(peers)
     const silent: string[] = []
     let hasTimedOut = false
+    let refusals = 0
     const question = {
       election,
       timeoutMs: ANSWER_MS,
@@ -138,6 +148,8 @@ export class PeerMemos implements Memo {
       const answer = await this.#ask(peer, question)
       if ('reason' in answer) {
         hasTimedOut ||= answer.kind === 'timeout'
+        if (newest !== undefined && answer.kind === 'permissions' && ++refusals >= majoritySize(peers.length))
+          reject(new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason }))
         return void silent.push(`${peer}: ${answer.reason}`)
       }
       if (!counts(answer)) return
