@@ -97,6 +97,7 @@ export const commands: readonly CommandSpec[] = [
     examples: [
       'mandate serve billing --backend k8s://jobs',
       'curl -fsS http://127.0.0.1:4040/leader && ./only-on-the-leader',
+      'mandate serve --observe --backend postgres://app@db.example/shop',
       'mandate serve --compat leader-elector --election=billing --http=localhost:4040',
     ],
     load: async () => (await import('./serve/serve.ts')).serve,

@@ -73,7 +73,7 @@ export const serveSettings: {
   },
   observe: {
     flag: '--observe',
-    help: 'only report the leader, and never campaign',
+    help: 'only report, and never campaign; without a name, cover a whole database or cluster',
     path: 'serve.observe',
     ...toggle,
   },

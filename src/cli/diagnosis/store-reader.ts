@@ -2,10 +2,14 @@
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { readable } from '../terminal/error-text.ts'
+import { reportOf } from './cluster-report.ts'
+import type { StatusReport } from './cluster-report.ts'
 import { DeadLeaders } from './dead-leaders.ts'
 import { allJobsOf, jobNamesIn, jobsOf, withoutJobElections } from './job-reports.ts'
 import type { JobReport } from './job-reports.ts'
+import { listedElections, listOfCluster } from './listed-elections.ts'
 import type { ListedElections } from './listed-elections.ts'
+import { statusOf } from './peer-lists.ts'
 import { hasStatus } from './quorum-watch.ts'
 import { foldSpreads, spreadsNamed } from './spread-reports.ts'
 import type { ListedElection, SpreadReport } from './spread-reports.ts'
@@ -17,6 +21,8 @@ export interface StoredWork {
   /** Why a part of it could not be read. The other parts are still valid. */
   readonly readFailure: string | null
 }
+
+export type WholeStore = StoredWork & Pick<StatusReport, 'cluster' | 'elections'>
 
 export const NO_WORK: StoredWork = { jobs: [], spreads: [], readFailure: null }
 
@@ -42,6 +48,20 @@ export class StoreReader {
   /** Everything that uses `name`, which every backend can read. Never rejects. */
   named(name: string): Promise<StoredWork> {
     return gathered(jobsOf(this.#backend, name), this.#spreadsNamed([name]))
+  }
+
+  /** Everything in a store that `canList`. @throws if a database does not answer */
+  async whole(): Promise<WholeStore> {
+    const backend = this.#backend
+    if (!hasStatus(backend)) {
+      const list = await listedElections(backend)
+      return { cluster: null, elections: list.elections, ...(await this.behind(list)) }
+    }
+    const view = await statusOf(backend, {})
+    const report = reportOf(backend, view, undefined, Date.now())
+    const { cluster, elections } = report
+    const work = cluster?.quorum.ok === true ? await this.behind(listOfCluster(report, view)) : NO_WORK
+    return { cluster, elections, ...work }
   }
 
   /** What a list of elections does not show. Never rejects. */

@@ -15,7 +15,7 @@ import { spreadMetrics, vanishedSpread } from '../diagnosis/spread-reports.ts'
 import { commandMetrics } from '../commands/run/run-answers.ts'
 import { ElectionView } from '../commands/serve/election-view.ts'
 import { serveMetrics } from '../commands/serve/serve-metrics.ts'
-import { observerUp } from '../commands/serve/work-watch.ts'
+import { observerUp } from '../commands/serve/observer-metrics.ts'
 import { startHttp } from './start-http.ts'
 
 const read = (path: string): string =>
@@ -54,6 +54,7 @@ function metricsOfCommands(): readonly MetricFamily[] {
   peer.update({ answers: [status], silent: [] })
   return [
     ...serveMetrics({ view, candidate, election, failures: new Counter(), streams: 0 }),
+    ...serveMetrics({ view, candidate: null, election, failures: new Counter(), streams: 0 }),
     ...commandMetrics({ election: 'billing' }, { starts: 1, isRunning: true }),
     ...peer.peerMetrics(),
     ...jobMetrics('jobs', [recordOf(emptyRecord('report'), controlsOf(NO_CONTROLS, 'report'))], 0),

@@ -12,6 +12,7 @@ import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
 import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
+import { shownElection } from '../../http/dashboard/overview.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import type { HttpAccess } from '../../http/access.ts'
 import { EventStreams } from '../../http/event-streams.ts'
@@ -185,7 +186,7 @@ export class ElectionAnswers {
       own === undefined && state === 'vacant' && candidate !== null ? [candidate.id] : waitingIn(own)
     const others = listed
       .filter((each) => each !== own)
-      .map((each) => ({ ...each, reason: null, waiting: waitingIn(each), lease: each, isForeign: true }))
+      .map((each) => ({ ...shownElection(each), isForeign: true }))
     return {
       at,
       cluster,

@@ -49,6 +49,8 @@ export class ElectionView {
   readonly #options: ViewOptions
   #observed: ElectionState | undefined
   #isKnown = false
+  #lastToken: bigint | undefined
+  #handovers = 0
 
   constructor(options: ViewOptions) {
     this.#options = options
@@ -61,6 +63,14 @@ export class ElectionView {
   observe(state: ElectionState): void {
     this.#observed = state
     if (state.type !== 'unknown') this.#isKnown = true
+    if (state.type !== 'led') return
+    if (this.#lastToken !== undefined && this.#lastToken !== state.leader.token) this.#handovers++
+    this.#lastToken = state.leader.token
+  }
+
+  /** How many leaderships were observed after the first. */
+  get handovers(): number {
+    return this.#handovers
   }
 
   /** Whether the backend has ever answered. */

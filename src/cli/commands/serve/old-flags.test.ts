@@ -49,7 +49,7 @@ describe('the old command line', () => {
   })
 
   it.each([
-    ['no election', {}, [], /which election/],
+    ['no election', { compat: 'leader-elector' }, [], /which election/],
     ['an old flag alone', { election: 'x' }, [], /--election is a flag of the old sidecar: add --compat/],
     ['two names', { compat: 'leader-elector', election: 'x' }, ['y'], /specified twice/],
     [

@@ -47,7 +47,7 @@ export function translateOldFlags(
   const isSet = (setting: Setting): boolean => givenText(setting, context) !== undefined
   const first = [oldFlags.election, oldFlags.electionNamespace, oldFlags.ttl].find(isSet)
   if ((givenText(settings.compat, context)?.value ?? inFile.compat) !== 'leader-elector') {
-    if (first === undefined) return withElection(context)
+    if (first === undefined) return context
     throw new UsageError(
       `${flagName(first.flag)} is a flag of the old sidecar: add --compat leader-elector, or write NAME and --backend`,
     )
@@ -77,7 +77,11 @@ export function translateOldFlags(
 
 function withElection(context: CommandContext): CommandContext {
   if (context.operands.length > 0) return context
-  throw new UsageError(
+  throw missingElection()
+}
+
+export function missingElection(): UsageError {
+  return new UsageError(
     'which election? Write: mandate serve NAME (with --compat leader-elector also: --election NAME)',
   )
 }

@@ -3,6 +3,7 @@ import { gauge } from '../../../observability/prometheus-text.ts'
 import type { Counter, MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { ElectionMetrics } from '../../../observability/election-metrics.ts'
 import type { ElectionView, ViewedCandidate } from './election-view.ts'
+import { electionStates } from './observer-metrics.ts'
 
 export interface MetricsSources {
   readonly view: ElectionView
@@ -17,17 +18,14 @@ export interface MetricsSources {
 export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
   const { view, candidate, election, failures, streams } = sources
   const labels = { election: view.election }
-  // Alerts on a missing leader would fire for ever, but an outage of the store should still show.
-  const states = sources.expectsLeader === false ? ['unknown'] : ['led', 'vacant', 'unknown']
+  const { expectsLeader = true } = sources
   return [
     ...(candidate === null ? [] : candidateMetrics(candidate, election, labels)),
-    gauge(
-      'mandate_election_state',
-      'The state that the backend reports, with 1 for the current one.',
-      states.map((state) => ({
-        labels: { ...labels, state },
-        value: view.observedState === state ? 1 : 0,
-      })),
+    ...(candidate === null && expectsLeader ? leaderMetrics(view) : []),
+    // Alerts on a missing leader would fire for ever, but an outage of the store should still show.
+    electionStates(
+      [{ name: view.election, state: view.observedState }],
+      expectsLeader ? undefined : ['unknown'],
     ),
     failures.family(
       'mandate_background_failures_total',
@@ -35,6 +33,24 @@ export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
       [{}],
     ),
     gauge('mandate_http_streams', 'Open event streams.', streams),
+  ]
+}
+
+/** An observer's substitute for the candidates' own metrics, which an election in the library does not serve. */
+function leaderMetrics(view: ElectionView): readonly MetricFamily[] {
+  const { election, leader } = view.news()
+  return [
+    gauge(
+      'mandate_election_leader',
+      'Always 1, with the candidate that the backend names as the leader.',
+      leader === null ? [] : [{ labels: { election, leader: leader.id }, value: 1 }],
+    ),
+    {
+      name: 'mandate_election_handovers_total',
+      help: 'New leaderships that this observer has seen after its first one.',
+      type: 'counter',
+      samples: [{ labels: { election }, value: view.handovers }],
+    },
   ]
 }
 

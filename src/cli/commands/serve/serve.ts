@@ -15,8 +15,9 @@ import { clientHint, pitfallsOf } from '../../config/pitfalls.ts'
 import { reportSparingly, storeAnswers } from '../../diagnosis/throttled-report.ts'
 import { RunLog } from '../run/run-log.ts'
 import { untilStopped } from '../../terminal/until-stopped.ts'
-import { translateOldFlags } from './old-flags.ts'
+import { missingElection, translateOldFlags } from './old-flags.ts'
 import { Service } from './service.ts'
+import { StoreObserver } from './store-observer.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 export async function serve(given: CommandContext): Promise<number> {
@@ -25,20 +26,24 @@ export async function serve(given: CommandContext): Promise<number> {
   // Report a faulty file first, because it may be the one that enables the old flags.
   if (read.problems.length > 0) await resolveConfig(given, read)
   const context = translateOldFlags(given, read.file?.values)
-  const [election = ''] = context.operands
-  checkElectionName(election)
+  const [election] = context.operands
+  if (election !== undefined) checkElectionName(election)
   const resolved = await resolveConfig(context, read)
+  if (election === undefined && !resolved.observe.value) throw missingElection()
   const { id = '', logFormat: format, logLevel: level } = valuesOf(resolved)
-  const log = new RunLog({ election, id, format, level, env: process.env })
+  const log = new RunLog({ election: election ?? '', id, format, level, env: process.env })
   log.takeWarnings()
   try {
     const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
     for (const text of context.warnings ?? []) log.warn('settings', text)
-    const starting = startService(context, resolved, access, log)
+    const starting =
+      election === undefined
+        ? StoreObserver.open({ description: requireBackend(resolved), access, log, json: wantsJson(context) })
+        : startService(context, resolved, access, log)
     // A module's `createBackend` may wait for its server forever, so a signal must be able to interrupt it.
     const isModule = resolved.backend.value?.type === 'module'
     const service = await (isModule ? Promise.race([starting, stopped]) : starting)
-    const signal = service instanceof Service ? await service.run(stopped) : service
+    const signal = typeof service === 'string' ? service : await service.run(stopped)
     log.end({ code: exitCode.done, whose: 'mandate', why: `asked to stop by ${signal}` })
     return exitCode.done
   } catch (error) {

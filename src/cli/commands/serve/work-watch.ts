@@ -1,22 +1,17 @@
 /** The jobs, spreads and other elections in the store of `serve` or `run`, for their dashboard and metrics. */
 import type { Backend } from '../../../contract/backend.ts'
-import { jobMetrics } from '../../../jobs/metrics.ts'
-import { gauge } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
-import type { ElectionReport } from '../../diagnosis/election-reports.ts'
-import { listedElections } from '../../diagnosis/listed-elections.ts'
-import { spreadMetrics, vanishedSpread } from '../../diagnosis/spread-reports.ts'
-import { hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
-import type { StoredWork } from '../../diagnosis/store-reader.ts'
+import { vanishedSpread } from '../../diagnosis/spread-reports.ts'
+import { hasNoWork, NO_WORK, StoreReader } from '../../diagnosis/store-reader.ts'
+import type { StoredWork, WholeStore } from '../../diagnosis/store-reader.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
+import { observerUp, workMetrics } from './observer-metrics.ts'
 
 /** Jobs that take over from a schedule lead its election for a moment at each tick, which makes no standing leader. */
 const STANDING_MS = 5000
 
-interface Listed extends StoredWork {
-  readonly elections: readonly ElectionReport[]
-}
+type Listed = Omit<WholeStore, 'cluster'>
 
 export interface WorkWatchOptions {
   readonly backend: Backend
@@ -37,9 +32,9 @@ export class WorkWatch {
   #standing: NodeJS.Timeout | undefined
 
   constructor(options: WorkWatchOptions) {
-    const { answered, isObserver } = options
+    const { backend, answered, isObserver } = options
     this.#options = options
-    this.#reader = new StoreReader(options.backend)
+    this.#reader = new StoreReader(backend)
     this.#named = new StoreWatch({
       read: () => this.#readNamed(),
       // An observer that has found nothing is usually waiting for the application to start.
@@ -47,7 +42,9 @@ export class WorkWatch {
       answered,
     })
     this.#listed = new StoreWatch({
-      read: () => this.#readListed(),
+      // The page of an embedded cluster covers only the name.
+      read: async () =>
+        backend.listElections === undefined ? { ...NO_WORK, elections: [] } : this.#reader.whole(),
       isEmpty: (listed) => hasNoWork(listed) && listed.elections.length === 0,
       answered,
     })
@@ -92,8 +89,7 @@ export class WorkWatch {
     const { value, at } = this.#named.look()
     return [
       observerUp(name, isConnected && value?.readFailure === null),
-      ...jobMetrics(name, value?.jobs ?? [], at),
-      ...spreadMetrics(value?.spreads ?? []),
+      ...workMetrics(value ?? NO_WORK, at),
     ]
   }
 
@@ -105,14 +101,4 @@ export class WorkWatch {
     const hasVanished = work.spreads.length === 0 && work.readFailure === null && this.#uses.has('spread')
     return hasVanished ? { ...work, spreads: [vanishedSpread(name)] } : work
   }
-
-  async #readListed(): Promise<Listed> {
-    const list = await listedElections(this.#options.backend)
-    return { elections: list.elections, ...(await this.#reader.behind(list)) }
-  }
-}
-
-export function observerUp(name: string, isUp: boolean): MetricFamily {
-  const help = 'Whether the observer can read the jobs and the spread of its name.'
-  return gauge('mandate_observer_up', help, [{ labels: { name }, value: isUp ? 1 : 0 }])
 }

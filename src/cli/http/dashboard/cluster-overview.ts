@@ -10,6 +10,7 @@ import { markOf } from '../../diagnosis/read-only-backend.ts'
 import { hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import { LeaderHistory } from './leader-history.ts'
+import { shownElection } from './overview.ts'
 import type { Overview } from './overview.ts'
 import { doubtsAbout, StoreWatch } from './store-watch.ts'
 
@@ -49,15 +50,7 @@ export class ClusterOverview {
       cluster,
       ...work?.value,
       ...(work === undefined ? { isOutdated: cluster === null } : doubtsAbout(work)),
-      elections: elections.map(({ name, state, leader, lastReason, waiting, ...lease }) => ({
-        lease,
-        name,
-        state,
-        waiting: waiting.map(({ id }) => id),
-        // Without a quorum the peers name the last leader that they know.
-        leader: state === 'unknown' ? null : leader,
-        reason: state === 'unknown' ? 'the peers have no quorum' : lastReason,
-      })),
+      elections: elections.map(shownElection),
       leaderships: this.#history.leaderships(at),
     }
   }

@@ -27,6 +27,19 @@ export interface Overview extends Partial<StoredWork> {
   readonly leaderships: readonly ObservedLeadership[]
 }
 
+export function shownElection(report: ElectionReport): Overview['elections'][number] {
+  const { name, state, leader, lastReason, waiting, ...lease } = report
+  return {
+    name,
+    state,
+    lease,
+    waiting: waiting.map(({ id }) => id),
+    // Without a quorum the peers name the last leader that they know.
+    leader: state === 'unknown' ? null : leader,
+    reason: state === 'unknown' ? 'the peers have no quorum' : lastReason,
+  }
+}
+
 /** The problems that `/livez` and `/readyz` report. Undefined means healthy. */
 export interface Probes {
   readonly live: string | undefined

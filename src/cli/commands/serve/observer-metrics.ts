@@ -1,0 +1,49 @@
+/** The metrics that an observer derives from the store, with or without a name. */
+import { jobMetrics } from '../../../jobs/metrics.ts'
+import { gauge } from '../../../observability/prometheus-text.ts'
+import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import type { JobReport } from '../../diagnosis/job-reports.ts'
+import { spreadMetrics } from '../../diagnosis/spread-reports.ts'
+import type { StoredWork } from '../../diagnosis/store-reader.ts'
+
+const STATES = ['led', 'vacant', 'unknown'] as const
+
+export function observerUp(name: string | undefined, isUp: boolean): MetricFamily {
+  return gauge('mandate_observer_up', 'Whether the observer can read the store.', [
+    { labels: name === undefined ? {} : { name }, value: isUp ? 1 : 0 },
+  ])
+}
+
+/** `states` are those that get a series. */
+export function electionStates(
+  elections: readonly { readonly name: string; readonly state: string }[],
+  states: readonly string[] = STATES,
+): MetricFamily {
+  return gauge(
+    'mandate_election_state',
+    'The state that the backend reports, with 1 for the current one.',
+    elections.flatMap(({ name, state: current }) =>
+      states.map((state) => ({ labels: { election: name, state }, value: state === current ? 1 : 0 })),
+    ),
+  )
+}
+
+/** `readAt` is when the store was read, in ms since 1970. */
+export function workMetrics({ jobs, spreads }: StoredWork, readAt: number): readonly MetricFamily[] {
+  return [...metricsOfJobs(jobs, readAt), ...spreadMetrics(spreads)]
+}
+
+/** The format allows each metric only once, so the samples of all names are merged. */
+function metricsOfJobs(jobs: readonly JobReport[], readAt: number): readonly MetricFamily[] {
+  const families = [...new Set(jobs.map(({ name }) => name))].flatMap((name) =>
+    jobMetrics(
+      name,
+      jobs.filter((job) => job.name === name),
+      readAt,
+    ),
+  )
+  return [...new Map(families.map((family) => [family.name, family])).values()].map((family) => ({
+    ...family,
+    samples: families.flatMap(({ name, samples }) => (name === family.name ? samples : [])),
+  }))
+}

@@ -1,0 +1,143 @@
+/** `mandate serve --observe` without a name: the dashboard and the metrics of a whole database or embedded cluster. */
+import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { isWrong } from '../../../observability/health-state.ts'
+import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import { asClient, closingMs } from '../../../url/description.ts'
+import type { BackendDescription } from '../../../url/description.ts'
+import { backendFrom } from '../../../url/backend-from.ts'
+import { version } from '../../../version.ts'
+import { answerWithin } from '../../../waiting/within.ts'
+import { showListenAddress } from '../../config/listen-address.ts'
+import { electionHealth } from '../../diagnosis/problems.ts'
+import { canList, folded, hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
+import type { WholeStore } from '../../diagnosis/store-reader.ts'
+import { reportSparingly } from '../../diagnosis/throttled-report.ts'
+import type { HttpAccess } from '../../http/access.ts'
+import { shownElection } from '../../http/dashboard/overview.ts'
+import type { Overview } from '../../http/dashboard/overview.ts'
+import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
+import type { Reading } from '../../http/dashboard/store-watch.ts'
+import { startHttp } from '../../http/start-http.ts'
+import type { HttpServer } from '../../http/start-http.ts'
+import { readable } from '../../terminal/error-text.ts'
+import { UsageError } from '../../terminal/exit-codes.ts'
+import { printJson } from '../../terminal/streams.ts'
+import type { RunLog } from '../run/run-log.ts'
+import { electionStates, observerUp, workMetrics } from './observer-metrics.ts'
+
+export interface StoreObserverOptions {
+  readonly description: BackendDescription
+  readonly access: HttpAccess
+  readonly log: RunLog
+  /** Whether to print the server's address on stdout as JSON. */
+  readonly json: boolean
+}
+
+export class StoreObserver {
+  readonly #options: StoreObserverOptions
+  readonly #backend: Backend<Guarantee>
+  readonly #watch: StoreWatch<WholeStore>
+  #server: HttpServer | undefined
+  #hasAnswered = false
+
+  /** @throws UsageError if the backend cannot list what it holds */
+  static async open(options: StoreObserverOptions): Promise<StoreObserver> {
+    const { description, log } = options
+    const backend = await backendFrom(asClient(description), {
+      onBackgroundFailure: reportSparingly((text) => log.warn('background', text)),
+      warn: (text) => log.warn('backend', text),
+    })
+    if (canList(backend)) return new StoreObserver(options, backend)
+    await backend.close()
+    throw new UsageError(
+      'This backend cannot list its elections, so an observer needs a name: mandate serve NAME --observe',
+    )
+  }
+
+  private constructor(options: StoreObserverOptions, backend: Backend<Guarantee>) {
+    this.#options = options
+    this.#backend = backend
+    const reader = new StoreReader(backend)
+    this.#watch = new StoreWatch({
+      read: () => this.#read(reader),
+      // The application may be about to start.
+      isEmpty: () => false,
+      answered: () => this.#server?.refresh(),
+    })
+  }
+
+  /** Resolves with the signal that stopped it. @throws ADDRESS_IN_USE, INVALID_OPTIONS */
+  async run(stopped: Promise<NodeJS.Signals>): Promise<NodeJS.Signals> {
+    const { description, access, log, json } = this.#options
+    const { env, timing } = this.#backend
+    try {
+      this.#server = await startHttp(access, {
+        command: 'serve',
+        leaseMs: timing.leaseMs,
+        live: () => undefined,
+        ready: () => this.#notReady(),
+        metrics: () => metricsOf(this.#watch.look()),
+        overview: () => overviewOf(this.#watch.look()),
+        failed: (error) => log.warn('http', readable(error)),
+      })
+      this.#watch.look()
+      const { url, address } = this.#server
+      log.event({ event: 'campaigning', msg: `answering on ${url}, observing everything in the store` })
+      const where = { url, address: showListenAddress(address) }
+      if (json) printJson('serve', version, { at: Date.now(), election: null, id: null, ...where })
+      return await stopped
+    } finally {
+      await this.#server?.close()
+      await answerWithin(this.#backend.close(), undefined, { clock: env.clock, ms: closingMs(description) })
+    }
+  }
+
+  async #read(reader: StoreReader): Promise<WholeStore> {
+    const { log } = this.#options
+    try {
+      // Otherwise the backend would connect anew for each request.
+      await this.#backend.start()
+      const store = await reader.whole()
+      if (!this.#hasAnswered && store.cluster === null && store.elections.length === 0 && hasNoWork(store))
+        log.warn('observe', "the store is empty: check that the backend URL has the application's prefix")
+      this.#hasAnswered ||= isReadable(store)
+      return store
+    } catch (error) {
+      this.#backend.env.report({ during: 'reading the store', error })
+      throw error
+    }
+  }
+
+  #notReady(): string | undefined {
+    if (this.#hasAnswered) return undefined
+    // The store is read only on demand, and nobody scrapes a pod that is not ready.
+    this.#watch.look()
+    return 'the backend has not answered yet'
+  }
+}
+
+function isReadable({ cluster, readFailure }: WholeStore): boolean {
+  return readFailure === null && cluster?.quorum.ok !== false
+}
+
+function overviewOf(reading: Reading<WholeStore>): Overview {
+  const { elections = [], cluster = null } = reading.value ?? {}
+  return {
+    ...reading.value,
+    ...doubtsAbout(reading),
+    at: Date.now(),
+    cluster,
+    elections: elections.map(shownElection),
+    // The store is sampled, which would miss leaders.
+    leaderships: [],
+  }
+}
+
+/** Healthy and idle elections have no series, because some programs use an election for each order or user. */
+function metricsOf({ value, at }: Reading<WholeStore>): readonly MetricFamily[] {
+  const up = observerUp(undefined, value !== undefined && isReadable(value))
+  if (value === undefined || value.cluster?.quorum.ok === false) return [up]
+  const { elections, ...work } = folded(value.elections, value)
+  const leaderless = elections.filter((election) => isWrong(electionHealth(election, undefined)))
+  return [up, electionStates(leaderless), ...workMetrics(work, at)]
+}
