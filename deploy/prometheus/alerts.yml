@@ -10,6 +10,16 @@ groups:
         annotations:
           summary: Election {{ $labels.election }} has no known leader
           description: The election is vacant, nothing is stored under that name, or the backend does not answer. `mandate status {{ $labels.election }}` says which.
+      - alert: MandateLeaderWorkFailing
+        # The replica and the error are looked up for the text, because a change of labels would restart the wait.
+        expr: max by (namespace, job, election) (mandate_election_work_failing) == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The work of election {{ $labels.election }} keeps failing
+          description: >-
+            {{ with printf "mandate_election_work_failing{namespace=%q,job=%q,election=%q}" $labels.namespace $labels.job $labels.election | query }}
+            {{- . | first | label "replica" }}: {{ . | first | label "error" }}{{ end }}
       - alert: MandateTwoLeaders
         # The processes are scraped one after the other, so a hand-over can show two leaders for one scrape.
         expr: sum by (namespace, job, name) (leader_election_master_status) > 1
@@ -19,7 +29,13 @@ groups:
           summary: Election {{ $labels.name }} has {{ $value }} leaders
           description: The candidates may use different backends. Compare their --backend.
       - alert: MandateFrequentHandovers
-        expr: sum by (namespace, job, election) (increase(mandate_elections_won_total[1h])) > 6
+        # Candidates count their own wins, and an observer all of them. A rolling deploy is over before the wait ends.
+        expr: >-
+          (sum by (namespace, job, election) (increase(mandate_elections_won_total[1h])) > 6
+          and sum by (namespace, job, election) (increase(mandate_elections_won_total[15m])) > 0)
+          or (max by (namespace, job, election) (increase(mandate_election_handovers_total[1h])) > 6
+          and max by (namespace, job, election) (increase(mandate_election_handovers_total[15m])) > 0)
+        for: 30m
         labels: { severity: warning }
         annotations:
           summary: Election {{ $labels.election }} had {{ $value | humanize }} leaders in one hour
@@ -81,8 +97,8 @@ groups:
         for: 2m
         labels: { severity: critical }
         annotations:
-          summary: The observer of {{ $labels.name }} cannot read the store
-          description: No alert for its jobs or its spread can fire meanwhile. `mandate doctor` finds the cause.
+          summary: The observer {{ with $labels.name }}of {{ . }} {{ end }}cannot read the store
+          description: No alert for jobs, spreads or failing work can fire meanwhile. `mandate doctor` finds the cause.
   - name: mandate-peers
     rules:
       - alert: MandatePeerWithoutQuorum
@@ -104,7 +120,10 @@ groups:
         annotations:
           summary: The log of {{ $labels.instance }} is nearly full, and then new candidates are refused
       - alert: MandateSlowDisk
-        expr: histogram_quantile(0.99, sum by (namespace, job, instance, le) (rate(mandate_disk_write_seconds_bucket[10m]))) > 0.25
+        # The rate outlives a dead peer, whereas its gauge does not.
+        expr: >-
+          histogram_quantile(0.99, sum by (namespace, job, instance, le) (rate(mandate_disk_write_seconds_bucket[10m]))) > 0.25
+          and on (namespace, job, instance) mandate_peer_quorum
         for: 10m
         labels: { severity: warning }
         annotations:

@@ -40,6 +40,11 @@ export function jobMetrics(
       'How long the latest run took, if it has ended.',
       seconds(durationOf),
     ),
+    gauge(
+      'mandate_job_running_seconds',
+      'How long the current run has taken so far.',
+      seconds((record) => (record.outcome === 'running' ? durationOf({ ...record, endedAt: readAt }) : null)),
+    ),
     {
       name: 'mandate_job_outcomes_total',
       help: 'Runs and missed ticks on all replicas, by outcome.',

@@ -1,6 +1,7 @@
 /** `mandate status [NAME]`: what is wrong, and the state of the cluster with its elections, jobs and spreads. */
 import { setTimeout as pause } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isFailureElection } from '../../contract/failure-names.ts'
 import { createElection, isMandateError } from '../../index.ts'
 import { version } from '../../version.ts'
 import { refusalOfCandidates, reportOf, rivalryIn } from '../diagnosis/cluster-report.ts'
@@ -81,7 +82,7 @@ export async function status(given: CommandContext): Promise<number> {
   }
 }
 
-/** Adds the jobs and the spreads to the elections that were found. */
+/** Adds the jobs, the spreads and the failing work to the elections that were found. */
 async function completed(
   { report: first, memos, isCut = false }: Found,
   backend: Backend<Guarantee>,
@@ -104,26 +105,21 @@ async function completed(
     first.backend.reachable && first.cluster?.quorum.ok !== false ? read() : NO_WORK,
     Promise.all(first.elections.map(withoutDeadLeader)),
   ])
-  if (work.readFailure !== null) tell(`jobs or spreads could not be read: ${work.readFailure}`)
+  if (work.readFailure !== null) tell(`a part of the store could not be read: ${work.readFailure}`)
   const report = { ...first, elections }
   const readFailure = report.backend.problem ?? work.readFailure
   const findings = { ...report, ...folded(elections, work), name, canList: canList(backend), readFailure }
   return { report, findings }
 }
 
-/** Unlike the tables, this lists the elections that jobs use. `spreads` and `jobs` are present only if there are any. */
-function jsonOf(report: StatusReport, { name, spreads, jobs }: StatusFindings): object {
-  const isSpread = name !== undefined && spreads.length > 0 && report.elections[0]?.state === 'vacant'
-  return {
-    ...report,
-    elections: isSpread
-      ? []
-      : name === undefined
-        ? foldSpreads(report.elections).elections
-        : report.elections,
-    ...(spreads.length > 0 && { spreads }),
-    ...(jobs.length > 0 && { jobs }),
-  }
+/** Unlike the tables, this lists the elections that jobs use. The other lists are present only if they have entries. */
+function jsonOf(report: StatusReport, { name, spreads, jobs, failures }: StatusFindings): object {
+  const elections =
+    name === undefined
+      ? foldSpreads(report.elections).elections.filter((each) => !isFailureElection(each.name))
+      : report.elections.filter(({ state }) => state !== 'vacant' || spreads.length === 0)
+  const lists = Object.entries({ spreads, jobs, failures }).filter(([, list]) => list.length > 0)
+  return { ...report, elections, ...Object.fromEntries(lists) }
 }
 
 /** A store in which there is nothing to check is usually the wrong one, or has another prefix. */

@@ -23,6 +23,10 @@ export function misleadingName(name = ''): readonly string[] {
   return warning === undefined ? [] : [warning.message]
 }
 
+export function shownName(name: string): string {
+  return holdsPassword(name) ? hideSecrets(name) : name
+}
+
 export function holdsPassword(name: string): boolean {
   // `auth=` usually names an authentication method rather than a secret.
   const url = name.includes('://') ? name.replaceAll(/(?<=[?&])auth=/g, '') : ''

@@ -1,6 +1,7 @@
 /** The readiness and the metrics of one peer, based on the latest status of its cluster's peers. */
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isFailureElection } from '../../contract/failure-names.ts'
 import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
 import { readinessProblem } from '../../backends/embedded/readiness.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
@@ -111,7 +112,7 @@ export class PeerHealth {
 
 function metricsOf(own: PeerStatus): readonly MetricFamily[] {
   const { peers, term, role, logBytes, logBytesMax } = own
-  const { elections, spreads } = foldSpreads(own.elections)
+  const { elections, spreads } = foldSpreads(own.elections.filter(({ name }) => !isFailureElection(name)))
   // The connection to a frozen peer stays open.
   const reachable = peers.filter(
     (peer) => peer.reachable && (peer.id === own.peer || peer.problem === null),

@@ -1,14 +1,14 @@
 /** Everything that is wrong, each with what helps. `mandate status` and `/ui` both open with this list. */
 import { printable } from '../../input/control-characters.ts'
 import { roughDuration } from '../../input/duration.ts'
-import { hideSecrets } from '../../input/secrets.ts'
 import { withFlags } from '../../input/shell-command.ts'
 import { jobCommand } from '../../jobs/names.ts'
 import { FINE, isWrong } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
-import { holdsPassword } from '../config/election-name.ts'
+import { shownName } from '../config/election-name.ts'
 import { rivalryIn } from './cluster-report.ts'
 import type { StatusReport } from './cluster-report.ts'
+import type { ElectionFailure } from './election-failures.ts'
 import type { JobReport } from './job-reports.ts'
 import type { SpreadReport } from './spread-reports.ts'
 
@@ -46,6 +46,7 @@ export interface Findings {
   readonly elections: readonly JudgedElection[]
   readonly jobs: readonly JobReport[]
   readonly spreads: readonly SpreadReport[]
+  readonly failures: readonly ElectionFailure[]
 }
 
 type Remedy = Pick<Problem, 'advice' | 'command' | 'alternative'>
@@ -54,12 +55,15 @@ const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
 const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
 
 export function problemsIn(findings: Findings): readonly Problem[] {
-  const { at, readFailure, cluster, elections, jobs, spreads } = findings
+  const { at, readFailure, cluster, elections, jobs, spreads, failures } = findings
   // An outage is one problem, however many elections it hides.
   const isBlind = readFailure !== null || cluster?.quorum.ok === false
-  const known = elections.filter(({ state }) => state !== 'unknown' || !isBlind)
+  // Failing work explains a vacancy, because its candidates back off.
+  const failing = new Set(failures.map(({ election }) => election))
+  const known = elections.filter(({ name, state }) => !failing.has(name) && (state !== 'unknown' || !isBlind))
   return [
     ...backendProblems(findings),
+    ...failures.map((failure) => failureProblem(failure, at)),
     ...known.flatMap((election) => electionProblems(election, findings)),
     ...jobs.filter(({ health }) => isWrong(health)).map((job) => jobProblem(job, at)),
     ...spreads.filter(({ health }) => isWrong(health)).map(spreadProblem),
@@ -111,7 +115,7 @@ function backendProblems({ readFailure, cluster }: Findings): Problem[] {
 function electionProblems(election: JudgedElection, { name: wanted, canList }: Findings): Problem[] {
   const health = electionHealth(election, wanted)
   if (!isWrong(health)) return []
-  const name = holdsPassword(election.name) ? hideSecrets(election.name) : election.name
+  const name = shownName(election.name)
   const check =
     "If the application is running, check the name, and that the backend URL has the application's prefix."
   const search: Remedy = canList
@@ -121,6 +125,18 @@ function electionProblems(election: JudgedElection, { name: wanted, canList }: F
   const remedy = election.deadLeader === undefined ? (isUnused ? search : DOCTOR) : NO_REPLICA
   const description = `Election '${name}' ${health.reason}`
   return [{ kind: 'election', headline: `${name} has no leader`, description, ...remedy }]
+}
+
+function failureProblem({ election, replica, error, since }: ElectionFailure, nowMs: number): Problem {
+  const name = shownName(election)
+  const duration = roughDuration(Math.max(0, nowMs - since))
+  return {
+    kind: 'election',
+    headline: `${name} keeps failing`,
+    description: `Election '${name}' has had failing work on ${replica} for ${duration}: ${error}`,
+    advice: `The log of ${replica} has the details. This clears once the work has run for a minute on any replica.`,
+    command: null,
+  }
 }
 
 const JOB_HEADLINES = {

@@ -1,9 +1,8 @@
 /** What `mandate status` prints for people: the problems first, then a table for each kind of thing. */
 import { printable } from '../../input/control-characters.ts'
 import { roughDuration } from '../../input/duration.ts'
-import { hideSecrets } from '../../input/secrets.ts'
 import { isOutage } from '../../errors/kinds.ts'
-import { holdsPassword } from '../config/election-name.ts'
+import { shownName } from '../config/election-name.ts'
 import type { Palette } from '../terminal/colour.ts'
 import { table } from '../terminal/table.ts'
 import type { PeerReport, StatusReport } from './cluster-report.ts'
@@ -39,7 +38,7 @@ export function statusText(findings: StatusFindings, problems: readonly Problem[
       ? [`To find out why, run \`${problems[0]?.command ?? 'mandate doctor'}\`.`]
       : problemTexts(problems, palette)),
     ...(cluster === null ? [] : [peerTable(cluster.peers, backend.type === 'raft')]),
-    ...(tables.length > 0 || isExplained ? tables : [whyEmpty(findings)]),
+    ...(tables.length > 0 || isExplained || findings.failures.length > 0 ? tables : [whyEmpty(findings)]),
   ].join('\n\n')
 }
 
@@ -153,7 +152,7 @@ function electionTable(elections: readonly ElectionReport[]): string {
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
-      holdsPassword(election.name) ? hideSecrets(election.name) : election.name,
+      shownName(election.name),
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,

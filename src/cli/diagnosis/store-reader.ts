@@ -1,10 +1,13 @@
-/** Gathers what `mandate status`, `/ui` and the metrics judge, so that they all see the same jobs and spreads. */
+/** Gathers what `mandate status`, `/ui` and the metrics judge, so that they all come to the same verdict. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isFailureElection } from '../../contract/failure-names.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { readable } from '../terminal/error-text.ts'
 import { reportOf } from './cluster-report.ts'
 import type { StatusReport } from './cluster-report.ts'
 import { DeadLeaders } from './dead-leaders.ts'
+import { failuresIn, failuresNamed } from './election-failures.ts'
+import type { ElectionFailure } from './election-failures.ts'
 import { allJobsOf, jobNamesIn, jobsOf, withoutJobElections } from './job-reports.ts'
 import type { JobReport } from './job-reports.ts'
 import { listedElections, listOfCluster } from './listed-elections.ts'
@@ -18,17 +21,18 @@ import type { ListedElection, SpreadReport } from './spread-reports.ts'
 export interface StoredWork {
   readonly jobs: readonly JobReport[]
   readonly spreads: readonly SpreadReport[]
+  readonly failures: readonly ElectionFailure[]
   /** Why a part of it could not be read. The other parts are still valid. */
   readonly readFailure: string | null
 }
 
 export type WholeStore = StoredWork & Pick<StatusReport, 'cluster' | 'elections'>
 
-export const NO_WORK: StoredWork = { jobs: [], spreads: [], readFailure: null }
+export const NO_WORK: StoredWork = { jobs: [], spreads: [], failures: [], readFailure: null }
 
 /** False after a failure, because there may be some. */
-export function hasNoWork({ jobs, spreads, readFailure }: StoredWork): boolean {
-  return jobs.length + spreads.length === 0 && readFailure === null
+export function hasNoWork({ jobs, spreads, failures, readFailure }: StoredWork): boolean {
+  return jobs.length + spreads.length + failures.length === 0 && readFailure === null
 }
 
 export function canList(backend: Backend<Guarantee>): boolean {
@@ -47,7 +51,12 @@ export class StoreReader {
 
   /** Everything that uses `name`, which every backend can read. Never rejects. */
   named(name: string): Promise<StoredWork> {
-    return gathered(jobsOf(this.#backend, name), this.#spreadsNamed([name]))
+    const backend = this.#backend
+    return gathered(
+      jobsOf(backend, name),
+      this.#spreadsNamed([name]),
+      failuresNamed(backend, name, this.deadLeaders),
+    )
   }
 
   /** Everything in a store that `canList`. @throws if a database does not answer */
@@ -71,6 +80,7 @@ export class StoreReader {
     return gathered(
       allJobsOf(this.#backend, jobNamesIn(memos)),
       this.#spreadsNamed(doubtful.map(({ name }) => name)),
+      Promise.resolve([]),
     )
   }
 
@@ -83,14 +93,15 @@ export class StoreReader {
 async function gathered(
   jobs: Promise<readonly JobReport[]>,
   spreads: Promise<readonly SpreadReport[]>,
+  failures: Promise<readonly ElectionFailure[]>,
 ): Promise<StoredWork> {
   let readFailure: string | null = null
   const none = (error: unknown): [] => {
     readFailure ??= readable(error)
     return []
   }
-  const read = await Promise.all([jobs.catch(none), spreads.catch(none)])
-  return { jobs: read[0], spreads: read[1], readFailure }
+  const read = await Promise.all([jobs.catch(none), spreads.catch(none), failures.catch(none)])
+  return { jobs: read[0], spreads: read[1], failures: read[2], readFailure }
 }
 
 interface FoldedElection extends ListedElection {
@@ -99,19 +110,25 @@ interface FoldedElection extends ListedElection {
 }
 
 /**
- * Replaces the elections that jobs and spreads use by those jobs and spreads. An unused election that merely has their
- * name is left out too, unless it is `kept`.
+ * Replaces the elections that jobs, spreads and failure reports use by what they stand for. An unused election that
+ * merely has the name of jobs or a spread is left out too, unless it is `kept`.
  */
 export function folded<E extends FoldedElection>(
   all: readonly E[],
   work: StoredWork,
   kept?: string,
 ): StoredWork & { readonly elections: readonly E[] } {
-  const { elections, spreads: listed } = foldSpreads(all)
+  const { elections, spreads: listed } = foldSpreads(all.filter(({ name }) => !isFailureElection(name)))
+  const failures = new Map([...failuresIn(all), ...work.failures].map((each) => [each.election, each]))
   const named = new Set(work.spreads.map(({ name }) => name))
   const spreads = [...work.spreads, ...listed.filter(({ name }) => !named.has(name))]
   const taken = new Set([...work.jobs, ...spreads].map(({ name }) => name))
   const isShown = ({ name, state, waiting }: E): boolean =>
     !taken.has(name) || name === kept || state !== 'vacant' || waiting.length > 0
-  return { ...work, spreads, elections: withoutJobElections(elections, work.jobs).filter(isShown) }
+  return {
+    ...work,
+    spreads,
+    failures: [...failures.values()],
+    elections: withoutJobElections(elections, work.jobs).filter(isShown),
+  }
 }

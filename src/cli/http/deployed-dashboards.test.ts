@@ -12,10 +12,11 @@ import { Counter } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
 import { PeerHealth } from '../diagnosis/peer-health.ts'
 import { spreadMetrics, vanishedSpread } from '../diagnosis/spread-reports.ts'
+import { NO_WORK } from '../diagnosis/store-reader.ts'
 import { commandMetrics } from '../commands/run/run-answers.ts'
 import { ElectionView } from '../commands/serve/election-view.ts'
 import { serveMetrics } from '../commands/serve/serve-metrics.ts'
-import { observerUp } from '../commands/serve/observer-metrics.ts'
+import { observerUp, workMetrics } from '../commands/serve/observer-metrics.ts'
 import { startHttp } from './start-http.ts'
 
 const read = (path: string): string =>
@@ -59,6 +60,7 @@ function metricsOfCommands(): readonly MetricFamily[] {
     ...peer.peerMetrics(),
     ...jobMetrics('jobs', [recordOf(emptyRecord('report'), controlsOf(NO_CONTROLS, 'report'))], 0),
     ...spreadMetrics([vanishedSpread('tenants')]),
+    ...workMetrics(NO_WORK, 0),
     observerUp('jobs', true),
   ]
 }

@@ -29,8 +29,16 @@ export function electionStates(
 }
 
 /** `readAt` is when the store was read, in ms since 1970. */
-export function workMetrics({ jobs, spreads }: StoredWork, readAt: number): readonly MetricFamily[] {
-  return [...metricsOfJobs(jobs, readAt), ...spreadMetrics(spreads)]
+export function workMetrics(
+  { jobs, spreads, failures }: StoredWork,
+  readAt: number,
+): readonly MetricFamily[] {
+  const failing = gauge(
+    'mandate_election_work_failing',
+    'Present while the work of a leader keeps failing, with one such replica and its latest error.',
+    failures.map(({ election, replica, error }) => ({ labels: { election, replica, error }, value: 1 })),
+  )
+  return [failing, ...metricsOfJobs(jobs, readAt), ...spreadMetrics(spreads)]
 }
 
 /** The format allows each metric only once, so the samples of all names are merged. */

@@ -79,6 +79,7 @@ export class WorkWatch {
       elections,
       jobs: [...(named.value?.jobs ?? []), ...jobs.filter(isOther)],
       spreads: [...(named.value?.spreads ?? []), ...spreads.filter(isOther)],
+      failures: named.value?.failures ?? [],
       ...doubtsAbout(named, listed),
     }
   }
@@ -97,6 +98,7 @@ export class WorkWatch {
     const { name } = this.#options
     const work = await this.#reader.named(name)
     for (const { isCommand } of work.jobs) this.#uses.add(isCommand ? 'command' : 'jobs')
+    if (work.failures.length > 0) this.#uses.add('election')
     if (work.spreads.length > 0) this.#uses.add('spread')
     const hasVanished = work.spreads.length === 0 && work.readFailure === null && this.#uses.has('spread')
     return hasVanished ? { ...work, spreads: [vanishedSpread(name)] } : work

@@ -1,5 +1,6 @@
 /** What the dashboard of a peer shows: its whole cluster. */
 import type { Guarantee } from '../../../contract/backend.ts'
+import { isFailureElection } from '../../../contract/failure-names.ts'
 import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
 import { reportOf } from '../../diagnosis/cluster-report.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
@@ -33,7 +34,7 @@ export class ClusterOverview {
     // Each tick of a job would be an entry in the history.
     const names = new Set(jobNamesIn(this.#listed.memos))
     const elections = report.elections
-      .filter(({ name }) => !belongsToJobs(name, names))
+      .filter(({ name }) => !belongsToJobs(name, names) && !isFailureElection(name))
       .map(({ leader, ...rest }) => ({
         ...rest,
         leader: leader && { id: leader.id, token: markOf(leader) },

@@ -50,8 +50,10 @@ function shareBar(percent: number | null): Cell {
   return percent === null ? '' : markup`<progress max="100" value="${percent}"></progress> ${percent}%`
 }
 
-export function electionTable({ elections, leaderships, name: wanted, at }: Overview): Markup {
-  const isFailing = (election: Election): boolean => isWrong(electionHealth(election, wanted))
+export function electionTable({ elections, leaderships, failures = [], name: wanted, at }: Overview): Markup {
+  const failing = new Set(failures.map(({ election }) => election))
+  const isFailing = (election: Election): boolean =>
+    failing.has(election.name) || isWrong(electionHealth(election, wanted))
   const sinceOf = ({ name, lease }: Election): Cell => {
     const current = leaderships.find(({ election, toMs }) => election === name && toMs === null)
     if (typeof lease?.heldMs === 'number' && current?.isStartKnown !== true)
@@ -62,7 +64,7 @@ export function electionTable({ elections, leaderships, name: wanted, at }: Over
   return table('Elections', sorted, {
     Election: ({ name }) => label(name),
     Status: (election) => {
-      if (isFailing(election)) return badge('bad', election.state)
+      if (isFailing(election)) return badge('bad', failing.has(election.name) ? 'failing' : election.state)
       return election.leader === null ? badge('quiet', 'idle') : badge('good', 'led')
     },
     Leader: ({ leader }) => label(leader?.id ?? ''),
