@@ -1,9 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import type { Control } from './controls.ts'
 import { decide } from './decide.ts'
-import { NOTHING_PENDING, type Facts, type Pending } from './facts.ts'
+import type { Facts, Pending } from './facts.ts'
 import { defaultSettings, type JobSettings } from './options.ts'
-import { emptyRecord, openKind, runIn, withEnd, withoutFurtherAttempts, withStart } from './stored-job.ts'
+import {
+  emptyRecord,
+  openKind,
+  runIn,
+  withEnd,
+  withMissed,
+  withoutFurtherAttempts,
+  withStart,
+} from './stored-job.ts'
 import type { RunEnd, RunKind, StoredJob } from './stored-job.ts'
 import { Timetable } from './timetable.ts'
 
@@ -40,7 +48,15 @@ function factsOf(given: Given): Facts {
   return {
     record: timetable.withNextTick(record),
     controls,
-    pending: { ...NOTHING_PENDING, asked: ticks, givenUp, skipped, falseStarts, ends },
+    pending: {
+      asked: ticks,
+      givenUp,
+      skipped,
+      falseStarts,
+      ends,
+      guess: given.guess,
+      removed: given.removed ?? [],
+    },
     view,
     nowMs,
     settings: { ...defaultSettings(10_000), repeats: given.repeats ?? false, retries: given.retries ?? 0 },
@@ -141,7 +157,16 @@ describe("another replica's run", () => {
     ],
     'is looked at again if its replica may still deliver a retry': [
       { record: withEnd(record, GUESS), retries: 1, view: 'read' },
-      'rest, look at 115',
+      'rest, look at 111',
+    ],
+    'is no longer looked at an hour after that guess': [
+      {
+        record: withEnd(record, GUESS),
+        retries: 1,
+        view: 'read',
+        guess: { token: record.token, seenAtMs: -3_600_000 },
+      },
+      'rest',
     ],
   })
 })
@@ -197,6 +222,14 @@ describe('a trigger', () => {
     'is repeated while its request is stored': [
       { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], repeats: true },
       'begin trigger 90',
+    ],
+    'that is finished gets its request removed': [
+      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], view: 'read' },
+      'campaign',
+    ],
+    'that is finished keeps no replica campaigning if that removal fails': [
+      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], view: 'read', removed: [TRIGGER] },
+      'rest',
     ],
     'is not revived by a later `repeat`': [{ record: ended('trigger', 'b', GUESS), repeats: true }, ''],
   })
@@ -255,6 +288,15 @@ describe('an outcome that could not be written', () => {
       { record: started('trigger', 'b', guessed), ends },
       'report interrupted, record trigger interrupted',
     ],
+  })
+
+  test('counts although a later tick was missed', () => {
+    const given = { record: withMissed(guessed, [200_000]), ends: unwritten('tick', SUCCESS), nowMs: 210_000 }
+    const { step } = decide(factsOf(given))
+    const record = step.is === 'write' ? step.record : guessed
+    expect(record).toMatchObject({ outcome: 'missed', lastSuccessAt: 101_000, counts: { succeeded: 1 } })
+    expect(record.history?.map(([, outcome]) => outcome)).toEqual(['missed', 'succeeded'])
+    expect(decide(factsOf({ ...given, record })).pending.ends).toEqual([])
   })
 
   test('takes the place of the guess in the history, and lowers no count', () => {

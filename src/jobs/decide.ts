@@ -5,9 +5,9 @@
 import { isStopped } from './controls.ts'
 import { withUnwrittenEnd } from './facts.ts'
 import type { AskedTick, Draft, Facts, Pending, Report, RunId } from './facts.ts'
-import { dueAt, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
+import { dueAt, finishedTriggers, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
 import { enterSkipped, giveUp, isPaused, skip } from './skipped-ticks.ts'
-import { isGuess, openKind, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
+import { isGuess, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
 import { withoutFurtherAttempts, type RunKind, type StoredJob } from './stored-job.ts'
 
 export interface Decision {
@@ -30,9 +30,11 @@ export type Step =
 
 const LOOK_FIRST_MS = 1000
 const LOOK_MAX_MS = 30_000
+/** For this long after a guess, the replica of that run is expected to come back with the true outcome. */
+const GUESS_WATCHED_MS = 3_600_000
 
 export function decide(facts: Facts): Decision {
-  const known = reviewTicks(applyEnds({ ...facts, reports: [] }))
+  const known = noteGuess(reviewTicks(applyEnds({ ...facts, reports: [] })))
   const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
   const record = facts.timetable?.withNextTick(held.record) ?? held.record
   const begin = dueRun(held)
@@ -40,8 +42,12 @@ export function decide(facts: Facts): Decision {
   const decision = { reports, pending, lookAtMs: nextLook(known) }
   if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
-  const hasWork = begin !== undefined || record !== facts.record || openKind(record) !== undefined
-  return { ...decision, step: { is: hasWork || pending.givenUp.length > 0 ? 'campaign' : 'rest' } }
+  const hasWork =
+    begin !== undefined ||
+    record !== facts.record ||
+    pending.givenUp.length > 0 ||
+    finishedTriggers(held).some((id) => pending.removed?.includes(id) !== true)
+  return { ...decision, step: { is: hasWork ? 'campaign' : 'rest' } }
 }
 
 /** Enters the ends that could not be written, and forgets those for which the record has no place any more. */
@@ -53,6 +59,15 @@ function applyEnds(draft: Draft): Draft {
     return record !== before
   })
   return { ...draft, record, pending: { ...draft.pending, ends } }
+}
+
+/** The replica of a run that seems interrupted may still deliver its failure, and with it a retry. */
+function noteGuess(draft: Draft): Draft {
+  const { record, pending, settings, timetable, nowMs } = draft
+  const run = runIn(record, record.latest ?? 'tick')
+  const mayBeRetried = timetable !== undefined && settings.retries > 0 && isGuess(run) && run.isFinal !== true
+  const seen = pending.guess?.token === run.token ? pending.guess : { token: run.token, seenAtMs: nowMs }
+  return { ...draft, pending: { ...pending, guess: mayBeRetried ? seen : undefined } }
 }
 
 /** Keeps at most one of the ticks that this replica has asked for, and accounts for the others. */
@@ -113,26 +128,23 @@ function dueRun(facts: Facts): RunId | undefined {
 }
 
 function nextLook(facts: Facts): number {
-  const { record, pending, settings, timetable, nowMs } = facts
+  const { pending, nowMs } = facts
   if (pending.givenUp.some(({ reason }) => reason === 'superseded')) return nowMs
   // Nobody holds the election while a retry waits, so that any replica can take it.
   const times = nextRuns(facts).map((run) => dueAt(facts, run))
   // The winner keeps the election for its whole run, so the others learn of the start from the record.
-  for (const { askedAtMs, deadline } of pending.asked)
-    times.push(deadline, backOff(askedAtMs, nowMs, LOOK_MAX_MS))
-  // The replica of a run that seems interrupted may still deliver its failure, and with it a retry.
-  const latest = runIn(record, record.latest ?? 'tick')
-  if (timetable !== undefined && settings.retries > 0 && isGuess(latest) && latest.isFinal !== true)
-    times.push(backOff(latest.startedAt ?? nowMs, nowMs, Infinity))
+  for (const { askedAtMs, deadline } of pending.asked) times.push(deadline, backOff(askedAtMs, nowMs))
+  const { seenAtMs = -Infinity } = pending.guess ?? {}
+  if (nowMs - seenAtMs < GUESS_WATCHED_MS) times.push(backOff(seenAtMs, nowMs))
   return Math.min(...times.filter((atMs) => atMs > nowMs))
 }
 
-/** The first time after `nowMs` in a series that starts at `sinceMs`, and whose intervals double up to `maxMs`. */
-function backOff(sinceMs: number, nowMs: number, maxMs: number): number {
+/** The first time after `nowMs` in a series that starts at `sinceMs`, and whose intervals double up to a limit. */
+function backOff(sinceMs: number, nowMs: number): number {
   let atMs = Math.min(sinceMs, nowMs)
-  for (let intervalMs = LOOK_FIRST_MS; intervalMs < maxMs; intervalMs *= 2) {
+  for (let intervalMs = LOOK_FIRST_MS; intervalMs < LOOK_MAX_MS; intervalMs *= 2) {
     atMs += intervalMs
     if (atMs > nowMs) return atMs
   }
-  return nowMs + maxMs - ((nowMs - atMs) % maxMs)
+  return nowMs + LOOK_MAX_MS - ((nowMs - atMs) % LOOK_MAX_MS)
 }

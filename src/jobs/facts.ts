@@ -40,6 +40,10 @@ export interface Pending {
   /** The starts that it may have recorded, although it never called the work. */
   readonly falseStarts: readonly (RunId & { readonly token: string })[]
   readonly ends: readonly UnwrittenEnd[]
+  /** When it first saw that the latest run, which has this token, was recorded as interrupted by a guess. */
+  readonly guess?: { readonly token: string | null; readonly seenAtMs: number } | undefined
+  /** The finished triggers that it has set out to remove from the controls. It tries only once without another reason. */
+  readonly removed?: readonly number[]
 }
 
 export interface RunId {

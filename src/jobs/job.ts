@@ -274,7 +274,8 @@ export class Job {
       // node-cron runs its task at most once for each call of its coordinator.
       if (call !== undefined && (call.plan.source !== 'node-cron' || call.attempt === undefined))
         this.#wait(call)
-      this.#settleCalls()
+      // The caller need not wait for the release.
+      this.advance()
     }
   }
 
@@ -282,6 +283,7 @@ export class Job {
   #removeFinishedTriggers(): void {
     const { controls, reports } = this.parts
     const ids = finishedTriggers(this.#facts('held'))
+    this.#pending = { ...this.#pending, removed: ids }
     if (ids.length > 0)
       controls
         .update((all) => withoutTriggers(all, ids))

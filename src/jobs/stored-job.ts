@@ -201,18 +201,28 @@ export function withEnd(record: StoredJob, end: RunEnd, kind: RunKind = 'tick'):
  * guess stays in `counts`, which never fall. Otherwise it returns `record` itself.
  */
 export function withLateEnd(record: StoredJob, started: StoredJob, end: RunEnd, kind: RunKind): StoredJob {
-  const run = runIn(record, kind)
-  if (run.token !== runIn(started, kind).token) return record
-  const isOver = run.isFinal === true || (kind === 'tick' && accountedTick(record) !== run.tick)
+  const [run, own] = [runIn(record, kind), runIn(started, kind)]
+  const isOver = run.isFinal === true || (kind === 'tick' && accountedTick(record) !== own.tick)
   const late = isOver ? { ...end, retryAt: undefined } : end
-  if (run.outcome === 'running') return withEnd(record, late, kind)
+  if (run.token === own.token && run.outcome === 'running') return withEnd(record, late, kind)
   const isLatest = openKind(record) === undefined && runsEndedIn(record) === runsEndedIn(started) + 1
-  if (!isGuess(run) || !isLatest || end.endedAt === null) return record
-  const history = record.history?.filter(
-    (row) => row[0] !== run.tick || row[3] !== run.attempt || row[7] !== kind,
-  )
-  const ended = withEnd({ ...record, history }, late, kind)
-  return end.outcome === 'interrupted' ? { ...ended, counts: record.counts } : ended
+  if (!isLatest || end.endedAt === null) return record
+  const isGuessRow = ([tick, , , attempt, , durationMs, , rowKind]: HistoryRow): boolean =>
+    tick === own.tick && attempt === own.attempt && rowKind === kind && durationMs === null
+  const countsOf = (ended: StoredJob) => (end.outcome === 'interrupted' ? record : ended).counts
+  if (run.token === own.token && isGuess(run)) {
+    const ended = withEnd(
+      { ...record, history: record.history?.filter((row) => !isGuessRow(row)) },
+      late,
+      kind,
+    )
+    return { ...ended, counts: countsOf(ended) }
+  }
+  // After a missed tick, the guess is left only in the history.
+  if (run.outcome !== 'missed' || record.history?.some(isGuessRow) !== true) return record
+  const ended = withEnd({ ...started, counts: record.counts }, late, kind)
+  const history = record.history.map((row) => (isGuessRow(row) ? ended.history![0]! : row))
+  return { ...record, history, counts: countsOf(ended), lastSuccessAt: ended.lastSuccessAt }
 }
 
 export function withoutFurtherAttempts(record: StoredJob, kind: RunKind): StoredJob {

@@ -48,7 +48,7 @@ export interface ChannelMessages {
     readonly count: number
     readonly durationMs: number | null
     /**
-     * When a failed run will start again, in ms since 1970, or null if it has failed for good. A later tick, a pause or a
+     * When a failed run will start again, in ms since 1970, or null if no retry is planned. A later tick, a pause or a
      * cancellation can still withdraw that retry.
      */
     readonly retryAt: number | null

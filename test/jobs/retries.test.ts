@@ -148,6 +148,20 @@ describe('a run during an outage of the store', () => {
     })
   })
 
+  test('is retried by a standby if its replica closes just after it has delivered the failure', async () => {
+    const world = worldBeforeThree()
+    const [a] = ['a', 'b'].map((id) => startNightly(world, id, slow, { retries: 3 })) as [Replica]
+    await passUntil(world, THREE + 35 * MINUTE_MS)
+    world.space.disconnect(a.backend)
+    while (world.reported('JOB_INTERRUPTED').length === 0) await world.pass(100)
+    world.space.reconnect(a.backend)
+    const stored = (): string => world.space.arbiter.memos.get('jobs.job.report')!
+    while (!stored().includes('"failed",')) await world.pass(10)
+    await world.settle(a.jobs.close(), world.leaseMs)
+    await world.pass(MINUTE_MS)
+    expect(world.runs.map(({ replica }) => replica)).toEqual(['a', 'b'])
+  })
+
   test.each([
     ['is retried if it threw under its lease', throwing, { retries: 1 }, ['failed', 'succeeded']],
     ['is retried if it threw for its lost lease', aborting, { retries: 1 }, ['failed', 'succeeded']],
