@@ -6,7 +6,7 @@
 import type { Backend, Guarantee, Metadata } from '../contract/backend.ts'
 import { failureElectionName } from '../contract/failure-names.ts'
 import { errorInMetadata } from '../input/stored-error.ts'
-import { createElection } from './election.ts'
+import { createElection, type Election } from './election.ts'
 import type { LeaderOf } from './leader.ts'
 
 export { failureElectionName, reportedElection } from '../contract/failure-names.ts'
@@ -49,14 +49,17 @@ export async function readFailureReport(
   election: string,
   signal: AbortSignal,
 ): Promise<{ readonly report: FailureReport; readonly leader: LeaderOf<Guarantee> } | undefined> {
+  let side: Election<Guarantee> | undefined
   try {
-    const side = createElection({ name: failureElectionName(election), backend, logger: false })
-    const state = await side.current({ signal }).finally(() => side.close())
+    side = createElection({ name: failureElectionName(election), backend, logger: false })
+    const state = await side.current({ signal })
     if (state.type !== 'led') return undefined
     const report = failureReportOf(state.leader)
     return report && { report, leader: state.leader }
   } catch (error) {
     if (signal.aborted) throw error
     return undefined
+  } finally {
+    await side?.close()
   }
 }

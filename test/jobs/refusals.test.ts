@@ -39,8 +39,8 @@ function replica(world: World, id: string, error?: Error) {
 /** The reason for each job that is listed, or null if it is fine. */
 async function reasons(world: World, errors: Record<string, Error> = {}) {
   const backend = limited(world.backend('reader'), new Map(Object.entries(errors)))
-  const reading = readJobs(backend, 'jobs', new AbortController().signal).finally(() => backend.close())
-  const jobs = await world.settle(reading)
+  onTestFinished(() => world.settle(backend.close()))
+  const jobs = await world.settle(readJobs(backend, 'jobs', new AbortController().signal))
   return Object.fromEntries(jobs.map((job) => [job.job, jobHealth(job, world.clock.wallMs()).reason]))
 }
 

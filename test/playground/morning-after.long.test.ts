@@ -100,6 +100,7 @@ test('the page names a failed job, a hung job and a failing key, each with its c
   expect(await page.locator('.verdict code').allInnerTexts()).toEqual([
     'mandate job cancel shop export',
     'mandate job trigger shop report',
+    'mandate job dismiss shop report',
     'mandate status shop --check',
   ])
   expect(await page.locator('.badge.bad').allInnerTexts()).toEqual(['hung', 'failed', '1 failing'])
