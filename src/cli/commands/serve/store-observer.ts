@@ -2,7 +2,7 @@
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { isWrong } from '../../../observability/health-state.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
-import { asClient, closingMs } from '../../../url/description.ts'
+import { asClient, closingMs, isEmbedded } from '../../../url/description.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 import { version } from '../../../version.ts'
@@ -47,6 +47,8 @@ export class StoreObserver {
       onBackgroundFailure: reportSparingly((text) => log.warn('background', text)),
       warn: (text) => log.warn('backend', text),
     })
+    if (isEmbedded(description) && description.self !== undefined)
+      log.warn('settings', 'an observer without a name does not vote: use `mandate peer` for that')
     if (canList(backend)) return new StoreObserver(options, backend)
     await backend.close()
     throw new UsageError(
