@@ -89,6 +89,15 @@ it('a job fires when it has failed, hangs or is overdue, until it succeeds or is
   expect(await alertsFor(await jobs.metrics())).toEqual(['MandateJobOverdue export'])
 })
 
+it('an election fires while its work keeps failing', async () => {
+  const election = createElection({ name: 'outbox', backend })
+  void election.lead(() => Promise.reject(new Error('no "such"\ntable')))
+  const alerts = await observe('outbox')
+  await expect.poll(alerts, patiently).toContain('MandateLeaderWorkFailing')
+  await election.close()
+  await expect.poll(alerts, patiently).toEqual(['MandateNoLeader'])
+})
+
 it('nothing fires for a healthy spread, but a failing key does, and so does the end of all replicas', async () => {
   const spread = createSpread({ name: 'tenants', backend })
   spread.setKeys(['north', 'south'])
@@ -117,6 +126,53 @@ it('an election fires while it has no leader, even if jobs have the same name', 
   }
   await expect.poll(afterLeading, patiently).toEqual(['MandateNoLeader'])
 })
+
+/** Fails unless exactly these alerts fire at that time. The series have a sample every minute. */
+async function expectAlerts(
+  series: Record<string, string>,
+  alertname: string,
+  at: string,
+  alerts: object[],
+): Promise<void> {
+  const input = Object.entries(series).map(([name, values]) => ({ series: name, values }))
+  const tests = [
+    {
+      interval: '1m',
+      input_series: input,
+      alert_rule_test: [{ alertname, eval_time: at, exp_alerts: alerts }],
+    },
+  ]
+  const file = join(stage.folder, 'alert-test.json')
+  writeFileSync(file, JSON.stringify({ rule_files: [deployed('prometheus/alerts.yml')], tests }))
+  expect((await promtool('test', 'rules', file)).stdout).toContain('SUCCESS')
+}
+
+it('failing work fires although its error keeps changing, and names the latest one', async () => {
+  const failing = (error: string): string =>
+    `mandate_election_work_failing{job="shop",election="outbox",replica="web-1",error="${error}"}`
+  const series = { [failing('one')]: '1 stale', [failing('two')]: '_ 1 stale', [failing('three')]: '_ _ 1' }
+  await expectAlerts(series, 'MandateLeaderWorkFailing', '2m', [
+    {
+      exp_labels: { job: 'shop', election: 'outbox', severity: 'critical' },
+      exp_annotations: { summary: 'The work of election outbox keeps failing', description: 'web-1: three' },
+    },
+  ])
+})
+
+it.each(['mandate_elections_won_total', 'mandate_election_handovers_total'])(
+  'handovers in %s fire if they go on, but not for a rolling deploy of ten replicas',
+  async (metric) => {
+    const name = `${metric}{election="outbox"}`
+    for (const at of ['65m', '75m', '100m'])
+      await expectAlerts({ [name]: '0x60 1+1x9 10x40' }, 'MandateFrequentHandovers', at, [])
+    await expectAlerts({ [name]: '0+0.25x120' }, 'MandateFrequentHandovers', '120m', [
+      {
+        exp_labels: { election: 'outbox', severity: 'warning' },
+        exp_annotations: { summary: 'Election outbox had 15 leaders in one hour' },
+      },
+    ])
+  },
+)
 
 it('an observer that cannot read the store says so', async () => {
   const { unused } = await peerTable('unused')
