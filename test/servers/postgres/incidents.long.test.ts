@@ -1,0 +1,14 @@
+import { testIncidents } from '../../support/incidents/table.ts'
+import { PostgresServer } from '../postgres.ts'
+
+testIncidents('PostgreSQL', async () => {
+  const server = await PostgresServer.start()
+  await server.run('CREATE ROLE reader LOGIN; ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO reader')
+  return {
+    app: { MANDATE_BACKEND: server.url },
+    reader: { MANDATE_BACKEND: server.url.replace('mandate@', 'reader@') },
+    canList: true,
+    outage: { begin: () => server.process.kill('SIGKILL'), end: () => server.serve() },
+    close: () => server.close(),
+  }
+})

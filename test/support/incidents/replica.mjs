@@ -1,0 +1,38 @@
+// A replica for the table of incidents. It runs an election, a job and a spread of one name, or some of them, on the
+// backend of MANDATE_BACKEND. The work of the `broken` parts throws until a line arrives on stdin.
+import { createElection, shutdownSignal } from 'mandate'
+import { createJobs } from 'mandate/jobs'
+import { createSpread } from 'mandate/spread'
+import { backendFromUrl } from 'mandate/url'
+
+const { name, id, leaseMs, parts, broken = [] } = JSON.parse(process.argv[2])
+const backend = await backendFromUrl(process.env.MANDATE_BACKEND)
+const common = { name, backend, leaseMs, candidate: { id } }
+const running = []
+let isRepaired = false
+
+function work(part) {
+  if (!isRepaired && broken.includes(part)) throw new Error(`no paper for the ${part}`)
+}
+
+if (parts.includes('election')) {
+  const election = createElection(common)
+  running.push(election)
+  void election.lead(({ lost }) => (work('election'), lost))
+}
+if (parts.includes('job')) {
+  const jobs = createJobs(common)
+  running.push(jobs)
+  jobs.cron(`${name}-report`, '0 3 29 2 *', () => work('job'))
+}
+if (parts.includes('spread')) {
+  const spread = createSpread({ ...common, settleMs: 0 })
+  running.push(spread)
+  spread.setKeys(['north', 'south'])
+  void spread.lead((key, { lost }) => (key === 'south' && work('spread'), lost))
+}
+
+process.stdin.on('data', () => (isRepaired = true)).on('end', () => process.exit())
+shutdownSignal().addEventListener('abort', () => {
+  void Promise.all(running.map((each) => each.close())).then(() => process.exit())
+})

@@ -1,0 +1,173 @@
+/** The processes of one incident: its replicas, and the readers whose verdicts must agree with what really happens. */
+import { fileURLToPath } from 'node:url'
+import { expect, vi } from 'vitest'
+import { Stage, until } from '../../cli/processes.ts'
+import type { Mandate } from '../../cli/processes.ts'
+
+const REPLICA = fileURLToPath(new URL('./replica.mjs', import.meta.url))
+/** Consul's shortest, and long enough for a busy machine. */
+const LEASE_MS = 10_000
+
+/** `expect.poll` cannot tell concurrent tests apart. */
+export function eventually(check: () => Promise<void>): Promise<void> {
+  return vi.waitFor(check, { timeout: 120_000, interval: 500 })
+}
+
+export interface IncidentStore {
+  /** The variables of replicas and of `mandate job`. */
+  readonly app: NodeJS.ProcessEnv
+  /** The variables of `status` and of observers, with the least permissions that the manual names. */
+  readonly reader: NodeJS.ProcessEnv
+  readonly canList: boolean
+  /** Takes the store away, and brings it back with its data. */
+  readonly outage: { begin(): Promise<unknown> | void; end(): Promise<unknown> | void }
+  /** The exit code of `status` during that outage. @default 69 */
+  readonly outageCode?: number
+  close(): Promise<void>
+}
+
+export type Part = 'election' | 'job' | 'spread'
+
+export interface Truth {
+  /** The sentences of `status` and of the dashboard, in their order. */
+  readonly problems: readonly RegExp[]
+  /** What the metrics say is not fine, sorted. */
+  readonly signs: readonly string[]
+}
+
+export const FINE: Truth = { problems: [], signs: [] }
+
+export class Observer {
+  readonly #process: Mandate
+
+  constructor(stage: Stage, store: IncidentStore, ...name: string[]) {
+    this.#process = stage.start(
+      ['serve', ...name, '--observe', '--http', '127.0.0.1:0', '--json'],
+      store.reader,
+    )
+  }
+
+  async get(path: string): Promise<string> {
+    const process = this.#process
+    await until(
+      () => process.stdout.includes('\n'),
+      'the address',
+      () => process.stderr,
+    )
+    const { url } = JSON.parse(process.stdout) as { readonly url: string }
+    return (await fetch(url + path)).text()
+  }
+
+  /** What it says about `name`. With a database, the page also covers the other incidents. */
+  async verdictOn(name: string): Promise<{ readonly problems: string[]; readonly signs: string[] }> {
+    const [page, metrics] = await Promise.all([this.get('/ui'), this.get('/metrics')])
+    if (page.includes('<title>One moment')) return { problems: ['not read yet'], signs: [] }
+    const problems = [...page.matchAll(/<li><p>(.*?)<\/p>/g)]
+      .map(([, html = '']) => textOf(html))
+      .filter((text) => text.includes(`'${name}`) || /^(Cannot read|The cluster)/.test(text))
+    return { problems, signs: signsIn(metrics, name) }
+  }
+}
+
+export class Scene {
+  readonly name: string
+  readonly #store: IncidentStore
+  readonly #stage = new Stage()
+  readonly #replicas = new Stage()
+  readonly #started: Mandate[] = []
+  readonly observer: Observer
+  readonly #wholeStore: Observer | undefined
+
+  constructor(name: string, store: IncidentStore, wholeStore: Observer | undefined) {
+    this.name = name
+    this.#store = store
+    this.#wholeStore = wholeStore
+    this.#replicas.program = REPLICA
+    this.observer = new Observer(this.#stage, store, name)
+  }
+
+  /** A database allows each id only once, whatever the election. */
+  replica(id: string, parts: readonly Part[], broken: readonly Part[] = []): Mandate {
+    const { app } = this.#store
+    const replica = this.#replicas.start(
+      [JSON.stringify({ name: this.name, id, leaseMs: LEASE_MS, parts, broken })],
+      app,
+    )
+    this.#started.push(replica)
+    return replica
+  }
+
+  /** What the replicas have logged, to explain a failed test. */
+  get logs(): string {
+    return this.#started.map(({ stderr }) => stderr).join('\n')
+  }
+
+  /** Waits until the observer's metrics contain this text. */
+  exports(text: string): Promise<void> {
+    return eventually(async () => expect(await this.observer.get('/metrics')).toContain(text))
+  }
+
+  /** Runs `mandate job` as soon as a replica has stored the job. */
+  async job(action: string, exitCode: number): Promise<void> {
+    const { name } = this
+    await this.exports(`job_name="${name}-report"`)
+    const { code, stderr } = await this.#stage.finish(
+      ['job', action, name, `${name}-report`],
+      this.#store.app,
+    )
+    expect(code, stderr).toBe(exitCode)
+  }
+
+  status(...args: string[]): ReturnType<Stage['finish']> {
+    return this.#stage.finish(['status', ...args, '--check', '--json'], this.#store.reader)
+  }
+
+  /** Waits until the observers and a fresh `status --check` all tell this truth. */
+  async expect({ problems, signs }: Truth, { needsName = false } = {}): Promise<void> {
+    const sentences = problems.map((pattern) => expect.stringMatching(pattern) as unknown)
+    for (const observer of [this.observer, ...(needsName ? [] : [this.#wholeStore])])
+      if (observer !== undefined)
+        await eventually(async () =>
+          expect(await observer.verdictOn(this.name)).toEqual({ problems: sentences, signs }),
+        )
+    await eventually(async () => {
+      const { code, stdout, stderr } = await this.status(this.name)
+      expect(code, stdout + stderr).toBe(problems.length === 0 ? 0 : 1)
+      expect(JSON.parse(stdout)).toMatchObject({
+        problems: sentences.map((description) => ({ description })),
+      })
+    })
+  }
+
+  /** The replicas keep running, so that the whole store can be checked at the end. */
+  stopReaders(): Promise<void> {
+    return this.#stage.close()
+  }
+
+  async close(): Promise<void> {
+    await Promise.all([this.#stage.close(), this.#replicas.close()])
+  }
+}
+
+function textOf(html: string): string {
+  return html
+    .replaceAll(/<[^>]*>/g, '')
+    .replaceAll(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
+    .replaceAll('\u00A0', ' ')
+}
+
+function signsIn(metrics: string, name: string): string[] {
+  const lines = metrics.split('\n').filter((line) => line.includes(`="${name}"`) && line.endsWith(' 1'))
+  const signs = lines.flatMap((line) => {
+    const [, kind, state] =
+      /^mandate_(job|spread|election)_(?:health|state)\{.*state="(\w+)"/.exec(line) ?? []
+    if (state !== undefined) return state === 'fine' || state === 'led' ? [] : `${kind} ${state}`
+    const [, replica, error] =
+      /^mandate_election_work_failing\{.*replica="(.*)",error="(.*)"/.exec(line) ?? []
+    return replica === undefined ? [] : `work failing on ${replica}: ${error}`
+  })
+  if (!/^mandate_observer_up.* 1$/m.test(metrics)) return ['blind']
+  // Between two attempts of failing work, the election is vacant.
+  const isFailing = signs.some((sign) => sign.startsWith('work failing'))
+  return signs.filter((sign) => !isFailing || sign !== 'election vacant').toSorted()
+}

@@ -1,0 +1,198 @@
+/**
+ * The table of incidents, which runs on every backend that processes can share. Each row brings about a known truth
+ * with real replicas, checks that `status --check`, `/metrics` and `/ui` tell it, and checks again after the repair.
+ */
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { Stage } from '../../cli/processes.ts'
+import type { Mandate } from '../../cli/processes.ts'
+import { eventually, FINE, Observer, Scene } from './scene.ts'
+import type { IncidentStore } from './scene.ts'
+
+// The rows mostly wait, but each has up to four processes, and other files run beside this one.
+vi.setConfig({ maxConcurrency: 3, testTimeout: 400_000 })
+
+const repair = (replica: Mandate): unknown => replica.process.stdin?.write('\n')
+
+function kill(replica: Mandate): Promise<unknown> {
+  replica.kill('SIGKILL')
+  return replica.ended
+}
+
+/** Each row has a name in the store, a title, and its story. No name begins with another. */
+const ROWS: readonly (readonly [string, string, (scene: Scene) => Promise<void>])[] = [
+  [
+    'healthy',
+    'all is fine, also after a rolling deploy',
+    async (scene) => {
+      const old = scene.replica('healthy-1', ['election', 'job', 'spread'])
+      await scene.exports('mandate_election_leader{election="healthy",leader="healthy-1"} 1')
+      await scene.job('trigger', 0)
+      await scene.exports('mandate_spread_replica_keys{spread="healthy",replica="healthy-1"} 2')
+      await scene.expect(FINE)
+      scene.replica('healthy-2', ['election', 'job', 'spread'])
+      await scene.exports('mandate_spread_replica_keys{spread="healthy",replica="healthy-2"}')
+      old.kill('SIGTERM')
+      await scene.exports('mandate_election_leader{election="healthy",leader="healthy-2"} 1')
+      expect(await scene.observer.get('/metrics')).toMatch(/^mandate_election_handovers_total\S+ [1-9]/m)
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'outbox',
+    'all replicas of an election are killed',
+    async (scene) => {
+      const replica = scene.replica('outbox-1', ['election'])
+      await scene.exports('leader="outbox-1"')
+      await kill(replica)
+      await scene.expect({ problems: [/has no leader/], signs: ['election vacant'] }, { needsName: true })
+      scene.replica('outbox-2', ['election'])
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'shards',
+    'all replicas of a spread are killed',
+    async (scene) => {
+      const replica = scene.replica('shards-1', ['spread'])
+      await scene.exports('mandate_spread_replica_keys{spread="shards",replica="shards-1"} 2')
+      await kill(replica)
+      // Most stores have no trace of it, so only the observer knows that the name was a spread's.
+      await scene.expect(
+        { problems: [/has no (plan|leader)/], signs: ['spread overdue'] },
+        { needsName: true },
+      )
+      scene.replica('shards-2', ['spread'])
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'billing',
+    "the leader's work keeps failing, until its replica is killed and replaced",
+    async (scene) => {
+      const replica = scene.replica('billing-1', ['election'], ['election'])
+      await scene.expect({
+        problems: [/^Election 'billing' has had failing work on billing-1 .*: no paper for the election$/],
+        signs: ['work failing on billing-1: no paper for the election'],
+      })
+      await kill(replica)
+      scene.replica('billing-2', ['election'])
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'nightly',
+    'a job has failed',
+    async (scene) => {
+      const replica = scene.replica('nightly-1', ['job'], ['job'])
+      await scene.job('trigger', 1)
+      await scene.expect({
+        problems: [/failed .* on nightly-1: no paper for the job$/],
+        signs: ['job failing'],
+      })
+      repair(replica)
+      await scene.job('trigger', 0)
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'monthly',
+    'a job is paused',
+    async (scene) => {
+      scene.replica('monthly-1', ['job'])
+      await scene.job('pause', 0)
+      await scene.expect({ problems: [], signs: ['job paused'] })
+      await scene.job('resume', 0)
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'tenants',
+    'a key keeps failing',
+    async (scene) => {
+      const replica = scene.replica('tenants-1', ['spread'], ['spread'])
+      await scene.expect({
+        problems: [/'south' on tenants-1: no paper for the spread$/],
+        signs: ['spread failing'],
+      })
+      // On the same replica, the key would count as failing until it has run for a minute.
+      replica.kill('SIGTERM')
+      scene.replica('tenants-2', ['spread'])
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'store',
+    'a healthy election hides neither the jobs nor the spread of its name',
+    async (scene) => {
+      const replica = scene.replica('store-1', ['election', 'job', 'spread'], ['job', 'spread'])
+      await scene.exports('leader="store-1"')
+      await scene.job('trigger', 1)
+      await scene.expect({
+        problems: [/^Job .* failed/, /^Spread .*'south'/],
+        signs: ['job failing', 'spread failing'],
+      })
+      replica.kill('SIGTERM')
+      await replica.ended
+      scene.replica('store-2', ['election', 'job', 'spread'])
+      await scene.job('trigger', 0)
+      await scene.expect(FINE)
+    },
+  ],
+]
+
+export function testIncidents(title: string, start: () => Promise<IncidentStore>): void {
+  describe(`incidents on ${title}`, () => {
+    const stage = new Stage()
+    const scenes: Scene[] = []
+    let store: IncidentStore
+    let wholeStore: Observer | undefined
+    const sceneFor = (name: string): Scene => {
+      const scene = new Scene(name, store, wholeStore)
+      scenes.push(scene)
+      return scene
+    }
+
+    beforeAll(async () => {
+      store = await start()
+      if (store.canList) wholeStore = new Observer(stage, store)
+    })
+    afterAll(async () => {
+      await Promise.all([stage, ...scenes].map((each) => each.close()))
+      await store.close()
+    })
+
+    for (const [name, what, story] of ROWS)
+      it.concurrent(what, async ({ onTestFailed }) => {
+        const scene = sceneFor(name)
+        onTestFailed(() => console.error(scene.logs))
+        await story(scene).finally(() => scene.stopReaders())
+      })
+
+    it('without a name, the repaired store has no problems, or a name is asked for', async () => {
+      const check = async (): Promise<void> => {
+        const { code, stdout } = await stage.finish(['status', '--check'], store.reader)
+        expect(code, stdout).toBe(0)
+      }
+      if (store.canList) await eventually(check)
+      else expect((await stage.finish(['serve', '--observe'], store.reader)).code).toBe(64)
+    })
+
+    it('the store is down', async () => {
+      await Promise.all(scenes.splice(0).map((each) => each.close()))
+      const scene = sceneFor('outage')
+      scene.replica('outage-1', ['election'])
+      await scene.expect(FINE)
+      await store.outage.begin()
+      for (const observer of [scene.observer, wholeStore ?? scene.observer])
+        await eventually(async () =>
+          expect(await observer.verdictOn('outage')).toEqual({
+            problems: [expect.stringMatching(/^Cannot read the store|no quorum/)],
+            signs: ['blind'],
+          }),
+        )
+      expect(await scene.status('outage')).toMatchObject({ code: store.outageCode ?? 69 })
+      await store.outage.end()
+      await scene.expect(FINE)
+    })
+  })
+}
