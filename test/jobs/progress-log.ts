@@ -77,9 +77,11 @@ export class ProgressLog {
     const stored = job === 'mailing' ? record.trigger! : record
     const longAgoMs = this.#world.clock.wallMs() - RETRY_WITHIN_MS
     this.#note(attempt, { 'has a stored retry that nobody began': (stored.retryAt ?? Infinity) < longAgoMs })
-    const isAlive = !replica.isDead && replica.jobs.state.type !== 'closed'
+    // An outcome is lost with its replica, unless it was recorded.
+    const isKnown =
+      stored.outcome === end?.outcome || (!replica.isDead && replica.jobs.state.type !== 'closed')
     // Another token belongs to a later start, whose replica never got as far as the work, or to a missed tick.
-    if (end === undefined || end.atMs > longAgoMs || !isAlive || stored.token !== `${run.token}`) return
+    if (end === undefined || end.atMs > longAgoMs || !isKnown || stored.token !== `${run.token}`) return
     const isRetryOwed = end.outcome === 'failed' && earlierFailures < RETRIES && !this.pauses.has(job)
     this.counts.outcomesChecked++
     this.#latest.delete(job)
