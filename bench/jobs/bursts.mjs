@@ -14,8 +14,8 @@ const SIZES = {
   quick: { ticks: 3, jobs: 100, idleMs: 2000 },
 }
 /** Registration is over when only renewals and polls have been sent for this long. */
-const QUIET_MS = 1500
-const QUIET_REQUESTS = 6
+const QUIET_MS = 4500
+const QUIET_REQUESTS = 12
 const WARM_UP_TICKS = 2
 const RUNS_WITHIN_MS = 60_000
 /** After the last start of a burst, the records are written and the standbys take their turns within this time. */
@@ -132,7 +132,7 @@ async function measureOn(server, size) {
   progress('idle traffic')
   const [one, many] = await Promise.all([1, size.jobs].map((jobs) => measureIdle(server, jobs, size.idleMs)))
   // The burst is due when its jobs have been registered.
-  const burstInMs = { createJobs: many.registeringMs + 3000, 'one INSERT': 2000 }
+  const burstInMs = { createJobs: many.registeringMs + 1000, 'one INSERT': 2000 }
   const starts = []
   for (const [contender, ms] of Object.entries(burstInMs))
     starts.push(await attempt(contender, () => measureStarts(contender, server.url, ms, size)))
