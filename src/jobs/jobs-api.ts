@@ -58,7 +58,16 @@ export interface Jobs {
    * @throws INVALID_OPTIONS
    */
   readonly unschedule: (job: string) => Promise<void>
-  /** Called by node-cron (`setRunCoordinator`) to ask whether a tick runs here. */
+  /**
+   * Called by node-cron (`setRunCoordinator`) to ask whether a tick runs here. node-cron has these limitations:
+   *
+   * - It does not say whether a task threw, so runs have the outcome `ended`, no last success and no retries.
+   * - It asks only once for each tick, so only another replica can repeat an interrupted run. It does not ask at all if its
+   *   event loop was busy at that time, and version 4.6 may stop asking until a restart if the clock is set back.
+   * - Its child processes wait only 5 s for an answer, so give it functions rather than file paths.
+   * - With `maxRandomDelay`, a task that is stopped during its delay never completes, so set `drainMs`.
+   * - With `noOverlap`, a replica that is waiting for the election counts as busy. `distributedLease` has no effect.
+   */
   readonly shouldRun: (key: string) => Promise<boolean>
   /** Called by node-cron when the task has ended. */
   readonly onComplete: (key: string) => Promise<void>
