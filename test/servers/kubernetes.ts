@@ -9,12 +9,13 @@ import { programOf, requiredServer } from './required-server.ts'
 import { ServerProcess } from './server-process.ts'
 
 /** A user with all rights, and others by name whose rights a test grants. */
-export type User = 'admin' | 'worker' | 'stranger'
+export type User = 'admin' | 'worker' | 'stranger' | 'auditor'
 
 const groupOf: Readonly<Record<User, string>> = {
   admin: 'system:masters',
   worker: 'workers',
   stranger: 'strangers',
+  auditor: 'auditors',
 }
 
 export class KubernetesServer {

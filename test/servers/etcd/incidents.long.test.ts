@@ -1,14 +1,15 @@
 import { testIncidents } from '../../support/incidents/table.ts'
 import { EtcdEnsemble } from '../etcd.ts'
 
+const GRANTS = { app: 'readwrite team/', reader: 'read team/', outbox: 'read team/outbox/' }
 const USERS = [
   'user add root:secret',
   'user grant-role root root',
-  ...['read', 'readwrite'].flatMap((role) => [
-    `role add ${role}`,
-    `role grant-permission ${role} --prefix=true ${role} team/`,
-    `user add ${role}:secret`,
-    `user grant-role ${role} ${role}`,
+  ...Object.entries(GRANTS).flatMap(([user, grant]) => [
+    `role add ${user}`,
+    `role grant-permission ${user} --prefix=true ${grant}`,
+    `user add ${user}:secret`,
+    `user grant-role ${user} ${user}`,
   ]),
   'auth enable',
 ]
@@ -22,8 +23,9 @@ testIncidents('etcd', async () => {
     MANDATE_ETCD_PASSWORD: 'secret',
   })
   return {
-    app: as('readwrite'),
-    reader: as('read'),
+    app: as('app'),
+    reader: as('reader'),
+    outboxReader: as('outbox'),
     canList: false,
     outage: { begin: () => server.kill(), end: () => server.process.start() },
     close: () => servers.close(),

@@ -6,8 +6,8 @@ const RBAC = '/apis/rbac.authorization.k8s.io/v1/namespaces/default'
 
 testIncidents('Kubernetes', async () => {
   const server = await KubernetesServer.start()
-  const as = async (name: User, verbs: readonly string[]) => {
-    const rules = [{ apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs }]
+  const as = async (name: User, verbs: readonly string[], resourceNames?: readonly string[]) => {
+    const rules = [{ apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames, verbs }]
     const roleRef = { apiGroup: 'rbac.authorization.k8s.io', kind: 'Role', name }
     const binding = { metadata: { name }, roleRef, subjects: [{ kind: 'User', name }] }
     expect(await server.call('POST', `${RBAC}/roles`, { metadata: { name }, rules })).toMatchObject({
@@ -23,6 +23,7 @@ testIncidents('Kubernetes', async () => {
   return {
     app: await as('worker', ['create', 'get', 'update', 'watch']),
     reader: await as('stranger', ['get', 'watch']),
+    outboxReader: await as('auditor', ['get', 'watch'], ['outbox']),
     canList: false,
     outage: { begin: () => server.api.kill('SIGKILL'), end: restart },
     close: () => server.close(),

@@ -18,6 +18,8 @@ export interface IncidentStore {
   readonly app: NodeJS.ProcessEnv
   /** The variables of `status` and of observers, with the least permissions that the manual names. */
   readonly reader: NodeJS.ProcessEnv
+  /** Replaces `reader` for the election `outbox`, if the store can limit permissions to that name alone. */
+  readonly outboxReader?: NodeJS.ProcessEnv
   readonly canList: boolean
   /** Takes the store away, and brings it back with its data. */
   readonly outage: { begin(): Promise<unknown> | void; end(): Promise<unknown> | void }

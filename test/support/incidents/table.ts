@@ -147,7 +147,8 @@ export function testIncidents(title: string, start: () => Promise<IncidentStore>
     let store: IncidentStore
     let wholeStore: Observer | undefined
     const sceneFor = (name: string): Scene => {
-      const scene = new Scene(name, store, wholeStore)
+      const reader = (name === 'outbox' ? store.outboxReader : undefined) ?? store.reader
+      const scene = new Scene(name, { ...store, reader }, wholeStore)
       scenes.push(scene)
       return scene
     }
