@@ -1,5 +1,6 @@
 /** Finds and judges the scheduled jobs that `status`, `/ui` and the metrics show. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { isMandateError } from '../../errors.ts'
 import { jobHealth, type JobHealth } from '../../jobs/job-health.ts'
 import { hasMemo } from '../../jobs/memos.ts'
 import { readJob, readJobs } from '../../jobs/read-jobs.ts'
@@ -7,7 +8,7 @@ import type { JobRecord, ListedJob } from '../../jobs/record.ts'
 import { durationOf } from '../../jobs/stored-job.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
-import { answerLimitOf, ignoreRefusal } from './read-only-backend.ts'
+import { answerLimitOf } from './read-only-backend.ts'
 
 const NAMES_AT_ONCE = 20
 
@@ -84,4 +85,10 @@ export function problemsFirst(jobs: readonly JobReport[]): readonly JobReport[] 
 /** How long the latest run took, or has been running, in ms. */
 export function runningTimeOf(record: JobRecord, nowMs: number): number | null {
   return durationOf(record.outcome === 'running' ? { ...record, endedAt: nowMs } : record)
+}
+
+/** A refusal is ignored, because most elections have no jobs, and their users may have no access to job records. */
+function ignoreRefusal(error: unknown): undefined {
+  if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
+  throw error
 }

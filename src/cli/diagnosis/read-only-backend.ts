@@ -72,12 +72,6 @@ export async function readState<G extends Guarantee>(
   }
 }
 
-/** Most names have neither jobs nor a spread, and the store may refuse their longer names, or the access to them. */
-export function ignoreRefusal(error: unknown): undefined {
-  if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
-  throw error
-}
-
 /** Names the servers for use in messages. */
 export async function askedServers(context: CommandContext): Promise<string> {
   const description = requireBackend(await resolveConfig(context))

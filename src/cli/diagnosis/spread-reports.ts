@@ -13,7 +13,7 @@ import { decodeSeat } from '../../spread/seat-report.ts'
 import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
-import { answerLimitOf, ignoreRefusal } from './read-only-backend.ts'
+import { answerLimitOf } from './read-only-backend.ts'
 
 /** The numbers of keys come from the plan, so they are null while there is none. */
 export interface SpreadReport {
@@ -95,7 +95,11 @@ export async function spreadsNamed(
       leaders.delete(part)
   }
   try {
-    const planner = (await read('plan').catch(ignoreRefusal)) ?? null
+    // Most names are not spreads, and a store of the user's own may refuse the longer name with any error.
+    const planner = await read('plan').catch((error: unknown) => {
+      if (signal.aborted) throw error
+      return null
+    })
     if (planner === null) return []
     const { seats = [], weights = [] } = decodePlan(planner.metadata) ?? {}
     const slots = [...weights.keys()].filter((slot) => weights[slot] !== 0)

@@ -26,7 +26,7 @@ export interface StoredWork {
   readonly readFailure: string | null
 }
 
-export type WholeStore = StoredWork & Pick<StatusReport, 'cluster' | 'elections'>
+export type WholeStore = StoredWork & ListedElections & Pick<StatusReport, 'cluster'>
 
 export const NO_WORK: StoredWork = { jobs: [], spreads: [], failures: [], readFailure: null }
 
@@ -64,13 +64,13 @@ export class StoreReader {
     const backend = this.#backend
     if (!hasStatus(backend)) {
       const list = await listedElections(backend)
-      return { cluster: null, elections: list.elections, ...(await this.behind(list)) }
+      return { cluster: null, ...list, ...(await this.behind(list)) }
     }
     const view = await statusOf(backend, {})
     const report = reportOf(backend, view, undefined, Date.now())
-    const { cluster, elections } = report
-    const work = cluster?.quorum.ok === true ? await this.behind(listOfCluster(report, view)) : NO_WORK
-    return { cluster, elections, ...work }
+    const list = listOfCluster(report, view)
+    const { cluster } = report
+    return { cluster, ...list, ...(cluster?.quorum.ok === true ? await this.behind(list) : NO_WORK) }
   }
 
   /** What a list of elections does not show. Never rejects. */
@@ -80,7 +80,6 @@ export class StoreReader {
     return gathered(
       allJobsOf(this.#backend, jobNamesIn(memos)),
       this.#spreadsNamed(doubtful.map(({ name }) => name)),
-      Promise.resolve([]),
     )
   }
 
@@ -93,7 +92,7 @@ export class StoreReader {
 async function gathered(
   jobs: Promise<readonly JobReport[]>,
   spreads: Promise<readonly SpreadReport[]>,
-  failures: Promise<readonly ElectionFailure[]>,
+  failures: Promise<readonly ElectionFailure[]> = Promise.resolve([]),
 ): Promise<StoredWork> {
   let readFailure: string | null = null
   const none = (error: unknown): [] => {

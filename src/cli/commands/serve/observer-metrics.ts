@@ -2,6 +2,7 @@
 import { jobMetrics } from '../../../jobs/metrics.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import { shownName } from '../../config/election-name.ts'
 import type { JobReport } from '../../diagnosis/job-reports.ts'
 import { spreadMetrics } from '../../diagnosis/spread-reports.ts'
 import type { StoredWork } from '../../diagnosis/store-reader.ts'
@@ -36,7 +37,10 @@ export function workMetrics(
   const failing = gauge(
     'mandate_election_work_failing',
     'Present while the work of a leader keeps failing, with one such replica and its latest error.',
-    failures.map(({ election, replica, error }) => ({ labels: { election, replica, error }, value: 1 })),
+    failures.map(({ election, replica, error }) => ({
+      labels: { election: shownName(election), replica, error },
+      value: 1,
+    })),
   )
   return [failing, ...metricsOfJobs(jobs, readAt), ...spreadMetrics(spreads)]
 }

@@ -7,6 +7,7 @@ import type { BackendDescription } from '../../../url/description.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 import { version } from '../../../version.ts'
 import { answerWithin } from '../../../waiting/within.ts'
+import { shownName } from '../../config/election-name.ts'
 import { showListenAddress } from '../../config/listen-address.ts'
 import { electionHealth } from '../../diagnosis/problems.ts'
 import { canList, folded, hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
@@ -39,6 +40,7 @@ export class StoreObserver {
   readonly #watch: StoreWatch<WholeStore>
   #server: HttpServer | undefined
   #hasAnswered = false
+  #wasTruncated = false
 
   /** @throws UsageError if the backend cannot list what it holds */
   static async open(options: StoreObserverOptions): Promise<StoreObserver> {
@@ -102,6 +104,9 @@ export class StoreObserver {
       const store = await reader.whole()
       if (!this.#hasAnswered && store.cluster === null && store.elections.length === 0 && hasNoWork(store))
         log.warn('observe', "the store is empty: check that the backend URL has the application's prefix")
+      if (store.hasMore && !this.#wasTruncated)
+        log.warn('observe', 'the list of elections is truncated: observe by name what must not be missed')
+      this.#wasTruncated = store.hasMore
       this.#hasAnswered ||= isReadable(store)
       return store
     } catch (error) {
@@ -140,6 +145,8 @@ function metricsOf({ value, at }: Reading<WholeStore>): readonly MetricFamily[] 
   const up = observerUp(undefined, value !== undefined && isReadable(value))
   if (value === undefined || value.cluster?.quorum.ok === false) return [up]
   const { elections, ...work } = folded(value.elections, value)
-  const leaderless = elections.filter((election) => isWrong(electionHealth(election, undefined)))
+  const leaderless = elections
+    .filter((election) => isWrong(electionHealth(election, undefined)))
+    .map(({ name, state }) => ({ name: shownName(name), state }))
   return [up, electionStates(leaderless), ...workMetrics(work, at)]
 }

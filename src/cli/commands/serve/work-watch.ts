@@ -11,7 +11,7 @@ import { observerUp, workMetrics } from './observer-metrics.ts'
 /** Jobs that take over from a schedule lead its election for a moment at each tick, which makes no standing leader. */
 const STANDING_MS = 5000
 
-type Listed = Omit<WholeStore, 'cluster'>
+type Listed = StoredWork & Pick<WholeStore, 'elections'>
 
 export interface WorkWatchOptions {
   readonly backend: Backend
