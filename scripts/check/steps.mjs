@@ -20,7 +20,7 @@ const SLOW = [
   /^simulator\/(explore\/|compare\/|mutants\/score|variants\/|core\/|paxos\/scale|drift|evaluations)/,
   /^src\/(backends\/paxos\/cost|cluster\/discovery\/replica)\./,
   /^test\/bench\//,
-  /^test\/cli\/(classic-bully|compare|demo-live|incidents-bully|incidents-paxos|playground|simulate|simulate-violation)\./,
+  /^test\/cli\/(classic-bully|compare|demo-live|incidents-paxos|playground|simulate|simulate-violation)\./,
   /^test\/integration\/(bounded|bully-kills|snapshots)\./,
   /^test\/playground\/browser\./,
   /^test\/servers\/(consul|etcd|kubernetes|zookeeper)\/faults\./,

@@ -1,4 +1,7 @@
-/** Three peers for the table of incidents, with a candidate's key for the replicas and an observer's for the readers. */
+/**
+ * Three peers for the table of incidents, with a candidate's key for the replicas and an observer's for the readers.
+ * It does not suit bully, whose candidates must be peers themselves.
+ */
 import { randomBytes } from 'node:crypto'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
