@@ -27,9 +27,10 @@ const inTwelveHours = () => `0 ${(new Date().getUTCHours() + 12) % 24} * * *`
 export async function compareWithQueues({ quick, stores: chosen }) {
   const names = Object.keys(contenders).filter((name) => chosen.includes(contenders[name].store))
   if (names.length === 0) return []
+  // Mandate sweeps the rows of its start for about two minutes, so a shorter wait would count that as idle traffic.
   const size = quick
     ? { settleMs: 15_000, minutes: 1, triggers: 3 }
-    : { settleMs: 50_000, minutes: 2, triggers: 15 }
+    : { settleMs: 135_000, minutes: 2, triggers: 15 }
   const execPath = nodeForQueues()
   const ticking = names.map((name) => new Fleet(name, execPath, everyMinute(contenders[name])))
   const idle = names.map((name) => new Fleet(name, execPath, inTwelveHours()))
