@@ -9,7 +9,7 @@ import { errorInMetadata } from '../input/stored-error.ts'
 import { createElection, type Election } from './election.ts'
 import type { LeaderOf } from './leader.ts'
 
-export { failureElectionName, reportedElection } from '../contract/failure-names.ts'
+export { failureElectionName } from '../contract/failure-names.ts'
 
 const ERROR_LENGTH_MAX = 300
 

@@ -83,6 +83,7 @@ it('status without a name finds jobs by their records, and folds their elections
   expect(stdout.match(/mandate job .*/g)).toEqual([
     'mandate job cancel shop export',
     'mandate job trigger shop report',
+    'mandate job dismiss shop report',
   ])
   expect(stdout.match(/^\S+\.job\S*/gm)).toEqual(['cron.jobs'])
   const withTypo = await stage.finish(['status', '--check'], {

@@ -166,7 +166,11 @@ export function testIncidents(title: string, start: () => Promise<IncidentStore>
       it.concurrent(what, async ({ onTestFailed }) => {
         const scene = sceneFor(name)
         onTestFailed(() => console.error(scene.logs))
-        await story(scene).finally(() => scene.stopReaders())
+        try {
+          await story(scene)
+        } finally {
+          await scene.stopReaders()
+        }
       })
 
     it('without a name, the repaired store has no problems, or a name is asked for', async () => {
