@@ -19,6 +19,10 @@ export interface Polled {
   state(): 'read' | 'failed' | 'refused'
 }
 
+export function pollIntervalMs({ leaseMs }: MemoBackend['timing']): number {
+  return Math.max(POLL_MIN_MS, leaseMs / POLLS_PER_LEASE)
+}
+
 /** Reads until `signal` aborts: at intervals, and whenever a writer releases `election`. */
 export async function pollControls(
   { env, timing, memo }: MemoBackend,
@@ -26,7 +30,7 @@ export async function pollControls(
   polled: Polled,
   signal: AbortSignal,
 ): Promise<void> {
-  const pollMs = Math.max(POLL_MIN_MS, timing.leaseMs / POLLS_PER_LEASE)
+  const pollMs = pollIntervalMs(timing)
   let released = deferred<true>()
   // A failing request may break its connection, which wakes the listeners, so only the poll may repeat it.
   const listener = (): void => void (polled.state() === 'read' && released.resolve(true))

@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import type { Backend } from '../../contract/backend.ts'
 import { MEMO_STORED } from '../../contract/memo.ts'
 import type { Jobs, JobWork } from '../../jobs/index.ts'
+import { pollIntervalMs } from '../../jobs/poll-controls.ts'
 import { ELECTION } from './member.ts'
 import type { Scene } from './scene.ts'
 import { theme } from './theme.ts'
@@ -11,7 +12,7 @@ import { theme } from './theme.ts'
 const JOB = 'Reports/Zürich'
 
 const LEAP_DAY = '0 3 29 2 *'
-const RETRY_AND_POLL_MS = 10_000
+const RETRY_MS = 10_000
 /** Some runs fail on purpose, and would otherwise cause process warnings. */
 const SILENT = { info: () => undefined, warn: () => undefined }
 
@@ -64,9 +65,10 @@ export const jobs = theme('jobs', ({ it, when }) => {
     })
 
     it('with a memo, a pause, a trigger and a cancellation reach other processes, and a run that times out is retried', async (scene) => {
-      const [a, operator] = [await replica(scene, 'a'), await replica(scene, 'operator')]
+      const backend = await scene.process('a')
+      const [a, operator] = [await replica(scene, 'a', backend), await replica(scene, 'operator')]
       if (a === undefined || operator === undefined) return
-      const withinMs = scene.patienceMs + RETRY_AND_POLL_MS
+      const withinMs = scene.patienceMs + RETRY_MS + pollIntervalMs(backend.timing)
       let retried: AbortSignal | undefined
       const untilAborted: JobWork = ({ signal, attempt }) => {
         if (attempt === 2) retried = signal
@@ -152,7 +154,7 @@ export const jobs = theme('jobs', ({ it, when }) => {
       await scene.disconnect({ backend })
       await scene.outcome('b calls the run interrupted', b.run(JOB, 1, work, { retries: 1 }), scene.expiryMs)
       await scene.reconnect({ backend })
-      const withinMs = scene.expiryMs + RETRY_AND_POLL_MS
+      const withinMs = scene.expiryMs + RETRY_MS
       assert.equal(await scene.outcome('the retry', running, withinMs), 'retried')
       await scene.outcome('a ends', a.close(), withinMs)
       const record = await scene.outcome('reading the record', b.last(JOB))
