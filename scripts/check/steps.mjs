@@ -58,7 +58,7 @@ export const testFiles = ['src', 'simulator', 'test']
 const longFiles = testFiles.filter((path) => path.endsWith('.long.test.ts'))
 const isSlow = (path) => SLOW.some((pattern) => pattern.test(path))
 const serverOf = (path) => /^test\/servers\/([^/]+)\//.exec(path)?.[1]
-const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\/faults\./.test(path)
+const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\//.test(path)
 const longTests = (belongs) => () => longFiles.filter((path) => !isSlow(path) && belongs(path))
 /** Files with a test whose name ends in, for example, `(needs root)`. */
 const testsThatNeed = (what) => () =>
