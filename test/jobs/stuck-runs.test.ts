@@ -11,6 +11,7 @@ import {
   startNightly,
   THREE,
   worldBeforeThree,
+  type WorkOf,
 } from './nightly.ts'
 import { MINUTE_MS, START, testWorld, type World } from './replicas.ts'
 
@@ -128,6 +129,20 @@ describe('work that follows its signal', () => {
     })
     await world.pass(MINUTE_MS)
     expect(world.runs).toHaveLength(1)
+  })
+
+  test('is not retried although the store loses the cancellation while the work stops', async () => {
+    const world = worldBeforeThree()
+    const stoppingSlowly: WorkOf = (replica) => async (run) => {
+      await Promise.allSettled([slow(replica)(run)])
+      await pause(world.clock, 2 * POLL_MS)
+    }
+    const a = startNightly(world, 'a', stoppingSlowly, EAGER)
+    await passUntil(world, THREE + 1000)
+    await world.settle(a.jobs.cancel('report'))
+    world.space.arbiter.memos.delete('jobs.jobs.controls')
+    await world.pass(MINUTE_MS)
+    expect(await recordIn(world, a)).toMatchObject({ outcome: 'failed', attempt: 1 })
   })
 
   test('is not repeated if its replica dies before it sees the cancellation', async () => {
