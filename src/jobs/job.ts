@@ -136,7 +136,7 @@ export class Job {
     }
   }
 
-  /** Carries out all of a decision except for its step. */
+  /** Decides, sends the reports and sets the timer. The caller performs the step that is returned. */
   #decide(facts: Facts, readError?: unknown): Step {
     const { reports, pending, step, lookAtMs } = decide(facts)
     this.#pending = pending

@@ -65,7 +65,7 @@ export class PeerMemos implements Memo {
     return newest.text
   }
 
-  /** An observer's key may not write. It may not lead either, so nothing depends on what it has read. */
+  /** A process with an observer key cannot write back. That is safe, because it cannot lead on what it has read. */
   async #writeBack(election: string, newest: MemoVersion): Promise<void> {
     try {
       await this.#exchange(election, newest)
