@@ -111,8 +111,8 @@ function start({ file, args, env }: CommandLine): void {
   })
   const { pid } = child
   if (pid === undefined) return
-  send({ type: 'started', pid })
   watchdog.watch([pid])
+  send({ type: 'started', pid })
   const tree = new ProcessTree(pid, env)
   command = { tree, gone: watch(child, tree), isRunning: true }
   void checkRights(tree)

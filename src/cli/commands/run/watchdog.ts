@@ -10,9 +10,12 @@ import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
-/** Each input line replaces the list of groups. The argument is a directory to remove afterwards, or empty. */
+/**
+ * The arguments are a directory to remove afterwards and the first list of groups, and either may be empty. Each input
+ * line replaces the list.
+ */
 const script = `trap '' HUP INT QUIT TERM USR1 USR2 PIPE TSTP TTIN TTOU
-groups=
+groups=$2
 while read -r line; do groups=$line; done
 for group in $groups; do kill -s KILL -- "-$group"; done
 [ -n "$1" ] || exit 0
@@ -51,7 +54,7 @@ export class Watchdog {
     if (this.#ended || this.#starts++ >= startsMax) return
     // The environment is empty, because the warden of an enclosing `run` would find its variables there and kill the
     // shell.
-    const shell = spawn('/bin/sh', ['-c', script, 'mandate-watchdog', this.#folder], {
+    const shell = spawn('/bin/sh', ['-c', script, 'mandate-watchdog', this.#folder, this.#groups], {
       stdio: ['pipe', 'ignore', 'ignore'],
       detached: true,
       env: {},
@@ -64,6 +67,5 @@ export class Watchdog {
     // The shell must not keep this process alive. On Bun, stdin is not a socket and needs no unref().
     shell.unref()
     if (shell.pid !== undefined) (shell.stdin as Partial<Socket>).unref?.()
-    if (this.#groups !== '') shell.stdin.write(`${this.#groups}\n`)
   }
 }
