@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import { isRunning, job, until } from './processes.ts'
-import { test } from './staged.ts'
+import { testWithLongLease as test } from './staged.ts'
 
 test('under nohup a hang-up ends neither `run` nor other long-running commands', async ({ stage }) => {
   const env = { _: '/usr/bin/nohup', MANDATE_BACKEND: 'memory://' }

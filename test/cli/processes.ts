@@ -82,12 +82,17 @@ export class Stage {
   readonly folder = mkdtempSync(join(tmpdir(), 'mandate-cli-'))
   /** The program for `start`, if not this build: another release. */
   program: string | undefined
+  /** Variables for every process, unless `start` sets them. */
+  env: NodeJS.ProcessEnv = {}
   readonly #started: Mandate[] = []
   readonly #pids = new Set<number>()
 
   /** `through`: another program that starts it, such as `unshare`. */
   start(args: readonly string[], env: NodeJS.ProcessEnv = {}, through: readonly string[] = []): Mandate {
-    const mandate = new Mandate(args, env, this.folder, { program: this.program, through })
+    const mandate = new Mandate(args, { ...this.env, ...env }, this.folder, {
+      program: this.program,
+      through,
+    })
     this.#started.push(mandate)
     return mandate
   }

@@ -12,7 +12,7 @@ import { test } from './staged.ts'
 const node = process.execPath
 const long = ['--lease', '10m', '--grace', '8m']
 // Short enough to wait for, and longer than a busy machine stalls by itself.
-const short = ['--lease', '4s', '--grace', '400ms']
+const short = ['--lease', '8s', '--grace', '400ms']
 
 type Who = 'supervisor' | 'guard' | 'command'
 type Step = readonly ['SIGKILL' | 'SIGSTOP' | 'SIGCONT', Who]
@@ -153,7 +153,7 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
   test('guard killed: the supervisor kills the command, reports it, and leads again with a new guard', async ({
     stage,
   }) => {
-    const all = await cast(stage, mode, [], 'parent', 'stubborn')
+    const all = await cast(stage, mode, long, 'parent', 'stubborn')
     const { mandate } = all
     play(all, killed('guard'))
     await until(
@@ -209,7 +209,8 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
     test('is asked to stop when its command has ended, and killed after the grace; then run resigns', async ({
       stage,
     }) => {
-      const { mandate, family } = await startFamily(stage, mode, ['--grace', '300ms'], 'daemonises', 'leaves')
+      const times = ['--lease', '10m', '--grace', '3s']
+      const { mandate, family } = await startFamily(stage, mode, times, 'daemonises', 'leaves')
       expect(await mandate.ended).toBe(5)
       expect(nobodyRuns(family)()).toBe(true)
       expect(mandate.told('ignored')).toHaveLength(1)
@@ -247,7 +248,7 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
     })
 
     test('lives on, unseen, without MANDATE_TOKEN in its environment', async ({ stage }) => {
-      const { mandate, family } = await startFamily(stage, mode, [], 'escapes', 'leaves')
+      const { mandate, family } = await startFamily(stage, mode, long, 'escapes', 'leaves')
       const escaped = mandate.told('start').find((line) => line['MANDATE_TOKEN'] === undefined)
       expect(family).toContain(escaped?.['pid'])
       await until(() => mandate.process.exitCode !== null, 'the end of run')

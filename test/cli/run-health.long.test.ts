@@ -5,7 +5,7 @@ import { describe, expect } from 'vitest'
 import { Cluster, leading } from './cluster.ts'
 import { isRunning, job, until } from './processes.ts'
 import type { Mandate } from './processes.ts'
-import { test } from './staged.ts'
+import { testWithLongLease as test } from './staged.ts'
 
 const node = process.execPath
 const quick = ['--health-interval', '100ms', '--health-failures', '2', '--health-successes', '2']
@@ -34,17 +34,7 @@ describe('run --health', { concurrent: true }, () => {
   }) => {
     const sick = join(stage.folder, 'sick')
     const flags = ['--log-format', 'json', '--restart', 'always', '--health', `test ! -e ${sick}`, ...quick]
-    const mandate = stage.start([
-      'run',
-      'job',
-      '--backend',
-      'memory://',
-      '--lease',
-      '1m',
-      ...flags,
-      '--',
-      'true',
-    ])
+    const mandate = stage.start(['run', 'job', '--backend', 'memory://', ...flags, '--', 'true'])
     await until(() => mandate.events('exited').length >= 6, 'a long pause')
     writeFileSync(sick, '')
     await until(isUnhealthy(mandate), 'the failed check')

@@ -8,7 +8,7 @@ import { childrenOf, isRunning, job, until } from './processes.ts'
 import { test } from './staged.ts'
 
 const node = process.execPath
-const memory = ['run', 'job', '--backend', 'memory://']
+const memory = ['run', 'job', '--backend', 'memory://', '--lease', '1m']
 const json = ['--log-format', 'json']
 
 function works(file: string, ...args: string[]): boolean {

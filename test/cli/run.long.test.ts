@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
 import { isRunning, job, until, type Mandate } from './processes.ts'
-import { test } from './staged.ts'
+import { testWithLongLease as test } from './staged.ts'
 
 const memory = ['--backend', 'memory://']
 const json = ['--log-format', 'json']
@@ -331,7 +331,7 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     stage,
   }) => {
     const config = stage.scripted({ renew: false })
-    const times = ['--lease', '3s', '--grace', '500ms', '--on-loss', 'exit']
+    const times = ['--lease', '8s', '--grace', '2s', '--on-loss', 'exit']
     const mandate = stage.start([
       'run',
       'job',
@@ -363,7 +363,7 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
   })
 
   test('a command that ignores TERM is killed when its grace is over', async ({ stage }) => {
-    const mandate = stage.start(run(...inMode, '--grace', '300ms', '--', node, job, 'stubborn'))
+    const mandate = stage.start(run(...inMode, '--grace', '2s', '--', node, job, 'stubborn'))
     const pid = await mandate.commandPid()
     mandate.kill('SIGTERM')
     expect(await mandate.ended).toBe(137)
@@ -425,8 +425,11 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
   test('--restart always: TERM ends the command and run, with the code of the last life', async ({
     stage,
   }) => {
-    const mandate = stage.start(run(...inMode, '--restart', 'always', '--', node, job, 'orderly', 'leaves'))
-    await mandate.commandPid(2)
+    const failsOnce = ['sh', '-c', '[ -e lived ] && exec "$@"; touch lived; exit 5', 'sh']
+    const mandate = stage.start(
+      run(...inMode, '--restart', 'always', '--', ...failsOnce, node, job, 'orderly'),
+    )
+    await mandate.commandPid()
     mandate.kill('SIGTERM')
     expect(await mandate.ended).toBe(7)
   })

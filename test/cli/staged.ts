@@ -32,3 +32,14 @@ export const test: TestAPI<{ stage: Stage }> = base.extend<{ stage: Stage }>({
     }
   },
 })
+
+/**
+ * For tests of `run` in which no lease should expire. With the default of 3 s, a stall of one second stops the command.
+ * A `--lease` flag still wins.
+ */
+export const testWithLongLease: typeof test = test.extend<{ stage: Stage }>({
+  stage: async ({ stage }, use) => {
+    stage.env = { MANDATE_LEASE: '1m' }
+    await use(stage)
+  },
+})
