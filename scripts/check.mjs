@@ -6,6 +6,7 @@ import { nightlySteps, pushSteps } from './check/steps.mjs'
 import { lastLine, retryLines } from './summary-reporter.mjs'
 
 const SLOWEST_SHOWN = 10
+const FAILURES_SHOWN = 3
 
 const namesOf = (steps) => steps.map(({ name }) => name)
 const minutes = (ms) => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, '0')}`
@@ -19,8 +20,9 @@ function printSummary(results) {
   for (const { name, ok, ms, note } of results)
     console.log(`${ok ? 'ok  ' : 'FAIL'} ${minutes(ms).padStart(6)}  ${name}${note ? ` (${note})` : ''}`)
   console.log(`     ${minutes(performance.now()).padStart(6)}  in all`)
-  for (const { path, failed, unexcused } of files) {
+  for (const { path, failed, failures, unexcused } of files) {
     if (failed > 0) console.log(`failed: ${path}`)
+    for (const failure of failures.slice(0, FAILURES_SHOWN)) console.log(`  ${failure}`)
     for (const test of unexcused) console.log(`must not be skipped: ${path} > ${test}`)
   }
   for (const line of retryLines(files)) console.log(line)

@@ -8,16 +8,23 @@ import { relative } from 'node:path'
  * @property {number} passed
  * @property {number} failed
  * @property {number} skipped
+ * @property {string[]} failures the name of each failed test, with the beginning of its error
  * @property {string[]} unexcused the tests that were skipped although this run requires them
  * @property {string[]} retried a line for each failure that was retried after a stall
  */
 
-const NOTHING = { ms: 0, passed: 0, failed: 0, skipped: 0, unexcused: [], retried: [] }
+const NOTHING = { ms: 0, passed: 0, failed: 0, skipped: 0, failures: [], unexcused: [], retried: [] }
 
 /** With MANDATE_REQUIRE_SERVERS=all, a test may be skipped only if it `(needs X)` and MANDATE_MAY_LACK lists X. */
 function maySkip(testName) {
   const { MANDATE_REQUIRE_SERVERS: required, MANDATE_MAY_LACK: lacking = '' } = process.env
   return required !== 'all' || lacking.split(',').some((what) => testName.includes(`(needs ${what})`))
+}
+
+/** One line, since a CI service may show only the end of a long log. */
+function failureOf(test) {
+  const [{ message = '' } = {}] = test.result().errors ?? []
+  return `${test.fullName}: ${message.split('\n')[0].slice(0, 200)}`
 }
 
 /** A file that could not be loaded counts as one failure. @returns {FileResult} */
@@ -33,6 +40,7 @@ function resultOf(testModule) {
     passed: inState('passed').length,
     failed,
     skipped: skipped.length,
+    failures: inState('failed').map(failureOf),
     // A failed hook skips the tests that follow it.
     unexcused: failed > 0 ? [] : skipped.map(({ fullName }) => fullName).filter((name) => !maySkip(name)),
     retried: tests.flatMap(

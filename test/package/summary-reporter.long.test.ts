@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -41,6 +41,12 @@ describe('the last line of a test run', () => {
   it('counts passed, failed and skipped tests', () => {
     const run1 = run(`${mixed}it('c', () => { expect(1).toBe(2) })\n`)
     expect(run1).toEqual({ status: 1, lastLine: '1 passed, 1 failed, 1 skipped' })
+  })
+
+  it('names each failed test in the report, with the first line of its error', () => {
+    const report = join(folder, 'report.json')
+    run(`${mixed}it('c', () => { throw new Error('too late\\nthe log') })\n`, { MANDATE_TEST_REPORT: report })
+    expect(JSON.parse(readFileSync(report, 'utf8'))).toMatchObject([{ failures: ['c: too late'] }])
   })
 
   it('counts a file that does not load as a failure', () => {
