@@ -38,6 +38,7 @@ export interface LockOptions {
   readonly requestMs: number
   readonly leaseMs: number
   readonly lockDelayMs: number
+  readonly tokenBase: bigint
   readonly server: LockValue['server']
   /** Aborts when the session is closed. */
   readonly closed: AbortSignal
@@ -60,6 +61,8 @@ interface Pace {
   isContested: boolean
   jitterMs: number
   delayedMs: number
+  /** The ModifyIndex of the first state that this claim has seen, or 0 if the key was missing. */
+  firstIndex?: bigint
   /** Set if this session holds the key without a claim: the entry's index, and when to unlock it. */
   own?: { readonly index: bigint; readonly untilMs: number }
 }
@@ -115,6 +118,7 @@ export class ConsulLock {
       if (state !== undefined) {
         const { entry } = state
         this.#refuseForeign(entry)
+        pace.firstIndex ??= entry?.modifyIndex ?? 0n
         if (entry?.session === this.#options.session) {
           // We hold the key. That is a win only if one of our unanswered transactions took it, because an old state
           // may still show an earlier candidacy of this session.
@@ -122,6 +126,7 @@ export class ConsulLock {
           retryMs = await this.#freeRestored(entry, pace)
         } else if (entry?.session !== undefined) {
           waiting()
+          this.#reportRival(entry, pace.firstIndex)
           pace.isContested = true
         } else if (pace.isContested && (entry === undefined || pace.jitterMs > 0)) {
           pace.isContested = false
@@ -154,6 +159,13 @@ export class ConsulLock {
     if (nowMs < pace.own.untilMs) return pace.own.untilMs - nowMs
     await this.#transact([supposing(modifyIndex), this.#lock('unlock')], this.#claim.signal)
     return leaseMs
+  }
+
+  /** A job's standby uses this to leave once the run has ended, instead of racing for the key after every release. */
+  #reportRival(entry: KvEntry, firstIndex: bigint): void {
+    const leader = ownLeaderIn(entry)
+    if (leader !== undefined && leader.token > firstIndex)
+      this.#claim.rivalIsAlive?.({ ...leader, token: this.#options.tokenBase + leader.token })
   }
 
   /** Returns the pause after a refused transaction, or undefined to wait until the key changes. */
