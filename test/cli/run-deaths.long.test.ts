@@ -182,7 +182,7 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
     expect(all.watchdogs).toHaveLength(2)
     for (const pid of all.watchdogs) process.kill(pid, 'SIGKILL')
     const shells = () => childrenOf(all.pids.guard).filter((pid) => pid !== all.pids.command)
-    await until(() => shells().length === 1 && shells()[0] !== all.watchdogs[1], 'a new watchdog')
+    await until(() => shells().some((pid) => !all.watchdogs.includes(pid)), 'a new watchdog')
     for (const pid of [...shells(), ...childrenOf(all.mandate.pid)]) stage.track(pid)
     play(all, [['SIGSTOP', 'supervisor'], ...killed('guard')])
     stage.track(all.pids.supervisor)
