@@ -40,7 +40,7 @@ type ListenerOf = (settings: ElectionSettings) => WorkListener
 
 /**
  * Implements `createElection` of `index.ts`. Without `drain`, the candidate ignores `mandate drain`. Without
- * `listenerOf`, it does not report failing work to other processes. The elections of a spread omit that argument.
+ * `listenerOf`, it does not report failing work to other processes. Spreads pass no `listenerOf`.
  */
 export function createElection<G extends Guarantee = 'linearizable'>(
   options: ElectionOptions<G>,

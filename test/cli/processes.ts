@@ -82,7 +82,7 @@ export class Stage {
   readonly folder = mkdtempSync(join(tmpdir(), 'mandate-cli-'))
   /** The program for `start`, if not this build: another release. */
   program: string | undefined
-  /** Variables for every process, unless `start` sets them. */
+  /** Default environment variables. Those passed to `start` override them. */
   env: NodeJS.ProcessEnv = {}
   readonly #started: Mandate[] = []
   readonly #pids = new Set<number>()

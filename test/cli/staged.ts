@@ -34,8 +34,8 @@ export const test: TestAPI<{ stage: Stage }> = base.extend<{ stage: Stage }>({
 })
 
 /**
- * For tests of `run` in which no lease should expire. With the default of 3 s, a stall of one second stops the command.
- * A `--lease` flag still wins.
+ * Gives `run` a lease of one minute, unless the test passes `--lease`. The default of 3 s is too short for a busy
+ * machine, where a stall of one second would stop the command.
  */
 export const testWithLongLease: typeof test = test.extend<{ stage: Stage }>({
   stage: async ({ stage }, use) => {

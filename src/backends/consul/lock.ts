@@ -161,7 +161,10 @@ export class ConsulLock {
     return leaseMs
   }
 
-  /** A job's standby uses this to leave once the run has ended, instead of racing for the key after every release. */
+  /**
+   * Tells the candidate that another one has won while it waited. A job's standby then checks whether the run has ended,
+   * and if so it leaves the election.
+   */
   #reportRival(entry: KvEntry, firstIndex: bigint): void {
     const leader = ownLeaderIn(entry)
     if (leader !== undefined && leader.token > firstIndex)

@@ -65,7 +65,7 @@ export class PeerMemos implements Memo {
     return newest.text
   }
 
-  /** A process with an observer key cannot write back. That is safe, because it cannot lead on what it has read. */
+  /** With an observer key this write is refused. That is safe, because such a process never becomes leader. */
   async #writeBack(election: string, newest: MemoVersion): Promise<void> {
     try {
       await this.#exchange(election, newest)

@@ -11,8 +11,8 @@ import type { ChildProcess } from 'node:child_process'
 import type { Socket } from 'node:net'
 
 /**
- * The arguments are a directory to remove afterwards and the first list of groups, and either may be empty. Each input
- * line replaces the list.
+ * `$1` is a directory to remove afterwards, and `$2` lists the process groups to kill. Both may be empty. Each line of
+ * input replaces that list.
  */
 const script = `trap '' HUP INT QUIT TERM USR1 USR2 PIPE TSTP TTIN TTOU
 groups=$2
