@@ -25,7 +25,8 @@ export interface CampaignSession extends SessionIdentity {
 
 /** The first and the longest delay before a write is retried after it hit a locked row or lost to a faster rival. */
 const RETRY_MS = [20, 200] as const
-const PUBLISH_ATTEMPTS = 6
+/** How often a leader retries a write to its locked row before it blames a transaction. */
+const LOCKED_RETRIES = 5
 /** After a transfer, the other candidates reserve the election for the successor for this many polls. */
 const RESERVED_POLLS = 3
 
@@ -44,6 +45,8 @@ export class Campaign {
   #vacancy: { readonly token: bigint; readonly sinceMs: number; bids: number; isReported?: true } | undefined
   #standby: StandbyRow | undefined
   #unlisten: (() => void) | undefined
+  /** Counted across calls of `release`, because its caller backs off from a lasting lock by itself. */
+  #lockedReleases = 0
 
   constructor(host: DatabaseHost, session: CampaignSession, claim: Claim) {
     this.#host = host
@@ -81,9 +84,10 @@ export class Campaign {
     while (token !== undefined && !(await this.#session.free({ name, token, successor }))) {
       const row = await this.#host.read(name)
       const isMine = row.session === this.#session.id
-      if (row.token === token && isMine) throw lockedRow(name)
+      if (row.token === token && isMine)
+        await this.#waitOutLock(++this.#lockedReleases, this.#host.closed.signal)
       // If the row is locked, the open bid may be waiting for it.
-      if (row.token === token) this.#session.leftBehind()
+      if (row.token === token && !isMine) this.#session.leftBehind()
       token = isMine ? row.token : undefined
     }
     const wasTaken = this.#token !== undefined && token === undefined
@@ -92,15 +96,13 @@ export class Campaign {
   }
 
   async publish(metadata: Metadata, o: Cancellable): Promise<boolean> {
-    const { env, queue, table } = this.#host
+    const { queue, table } = this.#host
     const { id: session, candidateId: holder } = this.#session
     const name = this.claim.election
     for (let attempt = 1; this.#token !== undefined; attempt++) {
-      if (attempt > PUBLISH_ATTEMPTS) throw lockedRow(name)
       const row = { name, token: this.#token, session, holder, metadata: JSON.stringify(metadata) }
       if (await queue.run((call) => table.publish(row, call), o)) return true
-      // The losers of an election briefly lock its row, just when the winner is publishing its address.
-      await pause(env.clock, backOffMs(env.random, attempt, ...RETRY_MS), this.claim.signal)
+      await this.#waitOutLock(attempt, this.claim.signal)
       await this.check()
     }
     return false
@@ -118,6 +120,13 @@ export class Campaign {
     this.#hold(undefined, undefined)
     this.#session.leftBehind()
     this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
+  }
+
+  /** The bids that lost an election lock its row until they commit, just when the winner may publish or resign. */
+  async #waitOutLock(attempt: number, signal: AbortSignal): Promise<void> {
+    const { clock, random } = this.#host.env
+    if (attempt > LOCKED_RETRIES) throw lockedRow(this.claim.election)
+    await pause(clock, backOffMs(random, attempt, ...RETRY_MS), signal)
   }
 
   #waitOutDoubt(waitMs: number): Promise<void> {

@@ -20,6 +20,27 @@ it('a locked row keeps no other election of its batch from being won or released
   await Promise.all(second)
 })
 
+it('a release outlasts a short lock of the row without reporting a failure', async () => {
+  const server = await PostgresServer.start()
+  onTestFinished(() => server.close())
+  const onBackgroundFailure = vi.fn<() => void>()
+  const backend = postgres({ database: server.url, onBackgroundFailure })
+  const election = createElection({ name: 'billing', backend })
+  onTestFinished(() => election.close())
+  const leadership = await election.campaign()
+  const rival = await server.client()
+  await rival.query('BEGIN; SELECT FROM mandate_election FOR UPDATE')
+  const { free } = PostgresTable.prototype
+  const spy = vi.spyOn(PostgresTable.prototype, 'free')
+  onTestFinished(() => spy.mockRestore())
+  spy.mockImplementationOnce(function (this: PostgresTable, ...given) {
+    return free.apply(this, given).finally(() => rival.query('COMMIT'))
+  })
+  await leadership.resign()
+  expect(await election.current()).toMatchObject({ type: 'vacant' })
+  expect(onBackgroundFailure).not.toHaveBeenCalled()
+})
+
 it('proclaim outlasts a short lock of the row, and gives up at a lasting one', async () => {
   const server = await PostgresServer.start()
   onTestFinished(() => server.close())
