@@ -4,6 +4,9 @@ import { missingQuorum } from '../../src/backends/embedded/missing-quorum.ts'
 import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 
+/** The lease of the `fast` timing would not outlast a stall of the test. */
+const leaseMs = 10_000
+
 let stage: Loopback
 afterEach(() => stage.close())
 
@@ -41,7 +44,7 @@ it('a client that is connected while the cluster grows outlives the only peer of
   const client = stage.backend({ peers: first, cluster: 'billing' })
   const { clusterId: cluster } = client
   const a = await stage.peer(first, 'a', { cluster })
-  const election = createElection({ name: 'job', backend: client, logger: false })
+  const election = createElection({ name: 'job', backend: client, leaseMs, logger: false })
   onTestFinished(() => election.close())
   await election.campaign()
 
@@ -53,6 +56,8 @@ it('a client that is connected while the cluster grows outlives the only peer of
     const sure = answers.filter(({ members }) => members?.isCommitted === true && members.voters.length === 3)
     return sure.length === 3 || undefined
   })
+  // The client hears of the change only with its next renewal.
+  await expect.poll(() => client.peers).toEqual(all)
   await a.close()
   await election.leadership?.resign()
   expect((await election.campaign()).isValid()).toBe(true)
@@ -71,7 +76,7 @@ it('a client does not count a removed peer while no peer answers', async () => {
     const sure = answers.filter(({ members }) => members?.isCommitted === true && members.voters.length === 3)
     return sure.length === 3 || undefined
   })
-  const election = createElection({ name: 'job', backend: candidate, logger: false })
+  const election = createElection({ name: 'job', backend: candidate, leaseMs, logger: false })
   const { token } = await election.campaign()
   expect(JSON.stringify(await client.status())).toContain(`"token":"${token}"`)
   await election.close()
