@@ -22,13 +22,14 @@ export class MongoServers extends Ensemble<MongoMember> {
     return MongoServers.#start(1, flags)
   }
 
-  /** Resolves when a member accepts writes. */
+  /** Resolves when a member accepts writes and the others have finished their initial sync. */
   static async replicaSet(count: number, ...flags: readonly string[]): Promise<MongoServers> {
     const servers = await MongoServers.#start(count, ['--replSet', 'test', ...flags])
     try {
       const members = servers.addresses.map((host, _id) => ({ _id, host }))
       const settings = { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500 }
       await servers.first.run({ replSetInitiate: { _id: 'test', members, settings } })
+      await Promise.all(servers.members.map((member) => member.synced()))
       await servers.leader()
       return servers
     } catch (error) {
@@ -92,6 +93,13 @@ export class MongoServers extends Ensemble<MongoMember> {
 class MongoMember extends ServerMember {
   async serving(): Promise<void> {
     await this.process.until('serving', async () => (await this.run({ ping: 1 }))['ok'] === 1)
+  }
+
+  async synced(): Promise<void> {
+    await this.process.until('in sync', async () => {
+      const { isWritablePrimary, secondary } = await this.run({ hello: 1 })
+      return isWritablePrimary === true || secondary === true
+    })
   }
 
   async leads(): Promise<boolean> {

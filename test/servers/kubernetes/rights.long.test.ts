@@ -197,9 +197,10 @@ describe('work that keeps failing', () => {
     await permitted(namespace)
     const { read, failures } = await failing(namespace, { events: true })
     await expect.poll(read).toMatchObject({ report: { replica: 'a', error: 'no table' } })
-    const events = JSON.stringify((await server.call('GET', `/api/v1/namespaces/${namespace}/events`)).body)
-    expect(events).toContain('became leader')
-    expect(events).not.toContain('failure-report')
+    const events = async () =>
+      JSON.stringify((await server.call('GET', `/api/v1/namespaces/${namespace}/events`)).body)
+    await expect.poll(events).toContain('became leader')
+    expect(await events()).not.toContain('failure-report')
     expect(failures).toEqual([])
   })
 

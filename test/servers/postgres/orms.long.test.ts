@@ -6,7 +6,7 @@ import { Kysely, PostgresDialect, sql } from 'kysely'
 import { Pool } from 'pg'
 import { Sequelize } from 'sequelize'
 import { DataSource } from 'typeorm'
-import { afterAll, beforeAll, describe, it } from 'vitest'
+import { afterAll, beforeAll, describe, it, type TestContext } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { fenceOf, postgresGuard, type Fence } from '../../../src/fencing/index.ts'
 import { createElection } from '../../../src/index.ts'
@@ -86,15 +86,15 @@ afterAll(async () => {
 
 let accounts = 0
 
-/** An election and a row that belong to one test. */
-function scene(orm: keyof typeof orms, kind: keyof typeof guards) {
+/** An election and a row that belong to one test. Its backends close with it, so that they do not slow later tests. */
+function scene(orm: keyof typeof orms, kind: keyof typeof guards, atEnd: TestContext['onTestFinished']) {
   const [db, guard, id] = [orms[orm](), guards[kind], ++accounts]
   return {
     db,
     guard,
     campaign: (database = server.url) => {
       const backend = postgres({ database, leaseMs: 4000, onBackgroundFailure: () => undefined })
-      cleanUps.push(() => backend.close())
+      atEnd(() => backend.close())
       return createElection({ name: `it's-$1?-:é-${id}`, backend }).campaign()
     },
     write: (fence: Fence, author: string, beforeCommit?: () => Promise<unknown>) =>
@@ -115,8 +115,9 @@ const combinations = (Object.keys(orms) as (keyof typeof orms)[]).flatMap((orm) 
 describe.concurrent.each(combinations)('$orm and the guard with $kind', ({ orm, kind }) => {
   it('commits a slow transaction of a valid leader, and refuses that leader once it is replaced', async ({
     expect,
+    onTestFinished,
   }) => {
-    const { db, guard, campaign, write, rows } = scene(orm, kind)
+    const { db, guard, campaign, write, rows } = scene(orm, kind, onTestFinished)
     const first = await campaign()
     const next = campaign()
     await write(fenceOf(first), 'slow', () => sleep(6000))
@@ -136,10 +137,10 @@ describe.concurrent.each(combinations)('$orm and the guard with $kind', ({ orm, 
 
   it.for(['is cut off', 'resigns'])(
     'frees the rows of a stuck transaction whose leader %s',
-    async (how, { expect }) => {
-      const { guard, campaign, write, rows } = scene(orm, kind)
+    async (how, { expect, onTestFinished }) => {
+      const { guard, campaign, write, rows } = scene(orm, kind, onTestFinished)
       const proxy = await FaultProxy.to(new URL(server.url).host)
-      cleanUps.push(() => proxy.close())
+      onTestFinished(() => proxy.close())
       const first = await campaign(server.url.replace(new URL(server.url).port, String(proxy.port)))
       await write(fenceOf(first), 'first')
       const stuck = write(fenceOf(first), 'stuck', async () => {
