@@ -33,8 +33,10 @@ it('a release outlasts a short lock of the row without reporting a failure', asy
   const { free } = PostgresTable.prototype
   const spy = vi.spyOn(PostgresTable.prototype, 'free')
   onTestFinished(() => spy.mockRestore())
-  spy.mockImplementationOnce(function (this: PostgresTable, ...given) {
-    return free.apply(this, given).finally(() => rival.query('COMMIT'))
+  spy.mockImplementationOnce(async function (this: PostgresTable, ...given) {
+    const freed = await free.apply(this, given)
+    await rival.query('COMMIT')
+    return freed
   })
   await leadership.resign()
   expect(await election.current()).toMatchObject({ type: 'vacant' })
