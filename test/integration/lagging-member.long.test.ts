@@ -4,7 +4,7 @@ import { missingQuorum } from '../../src/backends/embedded/missing-quorum.ts'
 import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 
-/** The lease of the `fast` timing would not outlast a stall of the test. */
+/** The default lease of these tests is 150 ms, which can expire on a busy machine. */
 const leaseMs = 10_000
 
 let stage: Loopback

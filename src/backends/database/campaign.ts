@@ -25,7 +25,7 @@ export interface CampaignSession extends SessionIdentity {
 
 /** The first and the longest delay before a write is retried after it hit a locked row or lost to a faster rival. */
 const RETRY_MS = [20, 200] as const
-/** How often a leader retries a write to its locked row before it blames a transaction. */
+/** How many times a write to a locked row is retried before it fails. */
 const LOCKED_RETRIES = 5
 /** After a transfer, the other candidates reserve the election for the successor for this many polls. */
 const RESERVED_POLLS = 3
@@ -45,7 +45,7 @@ export class Campaign {
   #vacancy: { readonly token: bigint; readonly sinceMs: number; bids: number; isReported?: true } | undefined
   #standby: StandbyRow | undefined
   #unlisten: (() => void) | undefined
-  /** Counted across calls of `release`, because its caller backs off from a lasting lock by itself. */
+  /** How often `release` has found the row locked. It is never reset, because later calls have their own back-off. */
   #lockedReleases = 0
 
   constructor(host: DatabaseHost, session: CampaignSession, claim: Claim) {
@@ -122,7 +122,7 @@ export class Campaign {
     this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
   }
 
-  /** The bids that lost an election lock its row until they commit, just when the winner may publish or resign. */
+  /** A losing bid locks the row until it commits, so the winner waits briefly before it retries a write. */
   async #waitOutLock(attempt: number, signal: AbortSignal): Promise<void> {
     const { clock, random } = this.#host.env
     if (attempt > LOCKED_RETRIES) throw lockedRow(this.claim.election)

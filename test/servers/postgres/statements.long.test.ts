@@ -7,13 +7,18 @@ import { PostgresServer } from '../postgres.ts'
 it('a locked row keeps no other election of its batch from being won or released', async () => {
   const server = await PostgresServer.start()
   onTestFinished(() => server.close())
-  const backend = postgres({ database: server.url, onBackgroundFailure: () => undefined })
+  const errors: unknown[] = []
+  const backend = postgres({
+    database: server.url,
+    onBackgroundFailure: ({ error }) => void errors.push(error),
+  })
   onTestFinished(() => backend.close())
   const elections = ['free', 'locked'].map((name) => createElection({ name, backend }))
   const first = await Promise.all(elections.map((election) => election.campaign()))
   const rival = await server.client()
   await rival.query("BEGIN; SELECT FROM mandate_election WHERE name = 'locked' FOR SHARE")
   await Promise.all(first.map((leadership) => leadership.resign()))
+  await expect.poll(() => errors).toContainEqual(expect.objectContaining({ kind: 'locked' }))
   const second = elections.map((election) => election.campaign())
   expect((await Promise.race(second)).electionName).toBe('free')
   await rival.query('COMMIT')
