@@ -17,6 +17,7 @@ import { misleadingName } from './config/election-name.ts'
 import { exitCode, exitCodeOf, UsageError } from './terminal/exit-codes.ts'
 import { explain } from './diagnosis/explain.ts'
 import { separatorIndex, splitCommand } from './commands/run/separator.ts'
+import { helpLayout, terminalWidth, wrapExample, wrapText } from './terminal/help-layout.ts'
 import type { SignalInbox } from './terminal/signals.ts'
 import { printError, tell, writeFully } from './terminal/streams.ts'
 import { commonSettings } from './config/common-settings.ts'
@@ -148,21 +149,28 @@ function repeatedFlags(args: readonly string[]): readonly string[] {
 
 type Act = (spec: CommandSpec, flags: CommandContext['flags'], operands: readonly string[]) => Promise<void>
 
+const VARIABLES_HELP =
+  'Every setting has an environment variable: --on-loss is MANDATE_ON_LOSS, and --id is MANDATE_CANDIDATE_ID. ' +
+  "Use 'mandate <command> --help' for a command's flags, exit codes and examples."
+
 function build(act: Act): Command {
   const program = new Command('mandate')
-    .description('Leader election: exactly one of your replicas does the work.')
+    .description(
+      'Leader election: exactly one of your replicas does the work.\n\n' +
+        'Choose a backend with MANDATE_BACKEND=postgres://…, or with the URL of another store or an embedded cluster.',
+    )
     .version(version, '-V, --version', 'print the version')
     .exitOverride()
     .configureOutput({
       writeOut: (text) => void writeFully(1, text),
       writeErr: (text) => void writeFully(2, text),
+      getOutHelpWidth: () => terminalWidth(1),
+      getErrHelpWidth: () => terminalWidth(2),
       // `main` prints errors.
       outputError: () => undefined,
     })
-    .addHelpText(
-      'after',
-      `\nEvery setting has an environment variable: --on-loss is MANDATE_ON_LOSS; --id is MANDATE_CANDIDATE_ID.`,
-    )
+    .configureHelp(helpLayout)
+    .addHelpText('after', ({ error }) => `\n${wrapText(VARIABLES_HELP, terminalWidth(error ? 2 : 1))}`)
   for (const [group, heading] of Object.entries(commandGroups)) {
     program.commandsGroup(heading)
     for (const spec of commands) if (spec.group === group) addCommand(program, spec, act)
@@ -178,11 +186,13 @@ function addCommand(program: Command, spec: CommandSpec, act: Act): void {
   const parent = isNested ? program.command(first).description('inspect the configuration') : program
   const command = parent
     .command(isNested ? spec.usage.slice(first.length + 1) : spec.usage)
-    .description(spec.summary)
+    .summary(spec.summary)
+    .description(spec.details === undefined ? spec.summary : `${spec.summary}\n\n${spec.details}`)
   for (const setting of spec.settings) command.addOption(optionOf(setting))
   if (first === 'run') command.usage('<name> [options] -- <command> [arguments…]')
-  const examples = spec.examples.map((example) => `\n  ${example}`).join('')
-  if (examples !== '') command.addHelpText('after', `\nExamples:${examples}`)
+  command.addHelpText('after', () =>
+    ['\nExamples:', ...spec.examples.map((example) => wrapExample(example, terminalWidth(1)))].join('\n'),
+  )
   command.action(async () => {
     const operands = command.processedArgs
       .flat()

@@ -81,9 +81,10 @@ export const commands: readonly CommandSpec[] = [
     campaigns: true,
     settings: [...runSettings, backend, self, data, ...optionalHttp, config],
     examples: [
-      'mandate run billing --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self a --data ./data/a -- node job.js',
+      'MANDATE_BACKEND=postgres://app@db/shop mandate run billing -- node job.js',
       'mandate run backup --once-per 10m -- pg_dump -f /backup/db.sql db',
       "mandate run report --shell -- 'make report | mail ops'",
+      'mandate run billing --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403 --self a --data ./data/a -- node job.js',
     ],
     load: async () => (await import('./run/run.ts')).run,
   },
@@ -124,7 +125,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'leader <name>',
     group: 'inspect',
-    summary: "print the leader's id; exit 1 if there is none",
+    summary: "print the leader's id",
+    details: 'Exits with 1 if there is no leader.',
     takesElection: true,
     settings: [backend, config, json],
     examples: ['mandate leader billing', 'test "$(mandate leader billing)" = worker-7 && echo mine'],
@@ -133,8 +135,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'status [name]',
     group: 'inspect',
-    summary:
-      'show problems, jobs, spreads and elections; exit 1 without a quorum, 69 if the backend is unreachable',
+    summary: 'show problems, jobs, spreads and elections',
+    details: 'Exits with 1 without a quorum, and with 69 if the backend is unreachable.',
     takesElection: true,
     settings: [statusSettings.check, statusSettings.wait, backend, config, json],
     examples: [
@@ -148,8 +150,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'job <action> <name> <job>',
     group: 'operate',
-    summary:
-      'show, trigger, pause, resume or cancel a scheduled job, or dismiss its failure; trigger exits with 1 if the run fails, and with 75 if no replica takes it',
+    summary: 'show, trigger, pause, resume or cancel a scheduled job, or dismiss its failure',
+    details: 'A trigger exits with 1 if the run fails, and with 75 if no replica takes it.',
     settings: [jobSettings.wait, backend, config, json],
     examples: [
       'mandate job show jobs report',
@@ -161,8 +163,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'members [change] [peers...]',
     group: 'cluster',
-    summary:
-      'list the members of a Raft cluster, or change them: add <id=host:port…>, remove <id…> or replace <old> <new=host:port>',
+    summary: 'list the members of a Raft cluster, or change them',
+    details: 'A change is add <id=host:port…>, remove <id…> or replace <old> <new=host:port>.',
     settings: [wait, backend, config, json],
     examples: [
       'mandate members',
@@ -191,8 +193,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'demo',
     group: 'explore',
-    summary:
-      'run real peers on this machine, interactively on a terminal and scripted otherwise; exit 1 if a guarantee is violated',
+    summary: 'run real peers on this machine, interactively on a terminal and scripted otherwise',
+    details: 'Exits with 1 if a guarantee is violated.',
     settings: [...Object.values(demoSettings), json],
     examples: ['mandate demo', "mandate demo --json | jq '.steps[] | {step, failoverMs}'"],
     load: async () => (await import('./demo/demo.ts')).demo,
@@ -208,7 +210,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'simulate',
     group: 'explore',
-    summary: 'run the whole stack under simulated faults, checking every step; exit 1 on a violation',
+    summary: 'run the whole stack under simulated faults, checking every step',
+    details: 'Exits with 1 on a violation.',
     settings: [...Object.values(simulateSettings), json],
     examples: [
       'mandate simulate --wall 8m',
@@ -232,8 +235,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'resign <name>',
     group: 'operate',
-    summary:
-      'ask the leader to stop its work and resign, so that a standby takes over; exit 1 if there is no leader, 75 on timeout',
+    summary: 'ask the leader to stop its work and resign, so that a standby takes over',
+    details: 'Exits with 1 if there is no leader, and with 75 on timeout.',
     takesElection: true,
     settings: [wait, ifToken, backend, config, json],
     examples: ['mandate resign billing', 'mandate resign billing --if-token 42 --wait 1m --json'],
@@ -242,8 +245,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'transfer <name>',
     group: 'operate',
-    summary:
-      'ask the leader to hand over to a standby; exit 1 if that candidate is not campaigning, 75 on timeout',
+    summary: 'ask the leader to hand over to a standby',
+    details: 'Exits with 1 if that candidate is not campaigning, and with 75 on timeout.',
     takesElection: true,
     settings: [to, wait, ifToken, backend, config, json],
     examples: [
@@ -255,8 +258,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'doctor [name]',
     group: 'inspect',
-    summary:
-      'check this machine and the backend, and suggest fixes; exit 1 on a problem. Without a name, it runs a test election',
+    summary: 'check this machine and the backend, and suggest fixes',
+    details: 'Without a name, it runs a test election. Exits with 1 on a problem.',
     takesElection: true,
     settings: [backend, self, data, config, json],
     examples: [
@@ -268,8 +271,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'drain',
     group: 'operate',
-    summary:
-      'stop all candidates on this machine from leading, and wait until others take over; exit 75 on timeout',
+    summary: 'stop all candidates on this machine from leading, and wait until others take over',
+    details: 'Exits with 75 on timeout.',
     settings: [...Object.values(drainSettings), config, json],
     examples: ['mandate drain && reboot', 'mandate drain --wait 5m --json'],
     load: async () => (await import('./drain.ts')).drain,
@@ -297,8 +300,8 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'key <role>',
     group: 'cluster',
-    summary:
-      'create a client key for an embedded cluster: an observer can watch, a candidate can also lead, and an operator can also change leaders',
+    summary: 'create a client key for an embedded cluster',
+    details: 'An observer can watch, a candidate can also lead, and an operator can also change leaders.',
     settings: [...Object.values(keySettings)],
     examples: [
       'mandate key observer --secret-file secret > dashboard.key',

@@ -38,6 +38,8 @@ export interface CommandSpec {
   readonly usage: string
   readonly group: keyof typeof commandGroups
   readonly summary: string
+  /** Sentences that only the command's own help shows, such as its exit codes. */
+  readonly details?: string
   /** Whether the first operand is the name of an election. */
   readonly takesElection?: true
   /** Whether the command runs a candidate. Such a command writes warnings to its own log, which may be JSON. */

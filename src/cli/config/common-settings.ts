@@ -4,7 +4,7 @@ import { anyText, toggle, type SettingTable } from './setting.ts'
 export const commonSettings = {
   backend: {
     flag: '--backend <url>',
-    help: "the backend's URL, such as raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403",
+    help: "the backend's URL; prefer MANDATE_BACKEND=postgres://…, because a flag must not contain a password",
     ...anyText,
   },
   self: { flag: '--self <id>', help: "this process's peer id in an embedded cluster", ...anyText },

@@ -188,9 +188,9 @@ export function requireBackend(resolved: Resolved): BackendDescription {
   throw new MandateError(
     'INVALID_OPTIONS',
     `No backend is configured${missingIn === undefined ? '' : `, and ${missingIn} has no key 'backend'`}. ` +
-      'Pass --backend or set MANDATE_BACKEND, for example\n' +
-      '  --backend raft://a@127.0.0.1:7401,b@127.0.0.1:7402,c@127.0.0.1:7403\n' +
-      'or pass a file with --config.',
+      'Set its URL, for example\n' +
+      '  export MANDATE_BACKEND=postgres://app@db.example/shop\n' +
+      'or pass --backend with a URL that has no password, or --config with a file.',
     { option: 'backend' },
   )
 }
