@@ -78,6 +78,12 @@ export interface CandidacyRequest {
   /** Among waiting candidates the highest priority leads first. */
   readonly priority: number
   readonly metadata: Metadata
+  /**
+   * False if it does not matter which candidate wins, as with a job. A backend then need not hold this candidate back
+   * after a release to give the standbys a turn.
+   * @default true
+   */
+  readonly takesTurns?: boolean | undefined
 }
 
 /** The timing from which `election/` computes a deadline. */

@@ -42,12 +42,15 @@ export interface CampaignOptions extends Cancellable {
   readonly onAsked?: ((request: HandoverRequest) => void) | undefined
 }
 
-/** A key of the options of `campaign()` that only Mandate's own modules use. */
+/** Keys of the options of `campaign()` that only Mandate's own modules use. */
 export const ON_RIVAL = Symbol('onRival')
+export const TAKES_TURNS = Symbol('takesTurns')
 
 export interface OwnCampaignOptions extends CampaignOptions {
   /** Called once for each other leadership that the candidate learns of while it waits. Not every store tells. */
   readonly [ON_RIVAL]?: () => void
+  /** As in `CandidacyRequest`. */
+  readonly [TAKES_TURNS]?: boolean
 }
 
 /** The candidate that runs a campaign. It has at most one candidacy at a time. */
@@ -80,6 +83,7 @@ export interface SingleAttempt {
 interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
   readonly attempt?: SingleAttempt
   readonly onRival?: (() => void) | undefined
+  readonly takesTurns?: boolean | undefined
 }
 
 /**
@@ -154,7 +158,7 @@ async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
   signal: AbortSignal,
-  { onHandoverRequest, attempt, onRival }: CampaignPlan,
+  { onHandoverRequest, attempt, onRival, takesTurns }: CampaignPlan,
 ): Promise<HeldLeadershipBase | undefined> {
   const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
@@ -162,6 +166,7 @@ async function campaignOnce(
   attempt?.entered(share.session)
   let rivalToken: bigint | undefined
   const entry = new Entry(settings, share.session, {
+    takesTurns,
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
     waiting: () => {
       tracker.waits('standby')

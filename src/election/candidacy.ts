@@ -2,6 +2,7 @@ import { rankOf } from '../contract/backend.ts'
 import type {
   Candidacy,
   CandidacyEvents,
+  CandidacyRequest,
   Guarantee,
   LossReason,
   OngoingFailure,
@@ -20,7 +21,8 @@ export type Outcome =
   | { readonly is: 'won'; readonly leadership: HeldLeadershipBase }
   | { readonly is: 'ended'; readonly reason: LossReason; readonly cause: unknown }
 
-type EntryEvents = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
+type EntryOptions = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
+  Pick<CandidacyRequest, 'takesTurns'> &
   Pick<Win, 'onHandoverRequest'>
 
 /** One candidacy, from entering the election to `release()`. */
@@ -37,14 +39,14 @@ export class Entry {
   #hasEnded = false
   #releasing: Promise<void> | undefined
 
-  constructor(settings: ElectionSettings, session: Session, events: EntryEvents) {
+  constructor(settings: ElectionSettings, session: Session, options: EntryOptions) {
     const { backend, name, exclusivity, priority, metadata } = settings
-    const { waiting, rivalIsAlive, onHandoverRequest } = events
+    const { waiting, rivalIsAlive, takesTurns, onHandoverRequest } = options
     const deadlines = deadlinesOf(session, backend.env.clock, backend.timing)
     this.#settings = settings
     this.outcome = new Promise((resolve) => (this.#decide = resolve))
     this.#candidacy = session.enter(
-      { election: name, exclusivity, priority, metadata },
+      { election: name, exclusivity, priority, metadata, takesTurns },
       {
         waiting,
         rivalIsAlive,

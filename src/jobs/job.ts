@@ -1,7 +1,7 @@
 /** One job on one replica: the loop that gathers the facts, asks `decide()`, and does what it says. */
 import { isDeepStrictEqual } from 'node:util'
 import type { OngoingFailure } from '../contract/backend.ts'
-import { ON_RIVAL, type OwnCampaignOptions } from '../election/campaign.ts'
+import { ON_RIVAL, TAKES_TURNS, type OwnCampaignOptions } from '../election/campaign.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { isMandateError } from '../errors.ts'
 import type { Timer } from '../seams/clock.ts'
@@ -197,6 +197,8 @@ export class Job {
     const options: OwnCampaignOptions = {
       signal,
       onHandoverRequest: this.runner.handOver,
+      // The next tick must not wait for a standby's poll.
+      [TAKES_TURNS]: false,
       [ON_RIVAL]: () =>
         void this.#look(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
     }

@@ -116,16 +116,13 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     claim: Claim,
     o: { readonly successor?: string | undefined },
   ): Promise<'released' | 'absent'> {
-    const { env, notices, pollMs } = this.#host
     const campaign = this.#campaigns.get(claim.election)
     if (campaign === undefined) return 'released'
     const { ledMs } = campaign
     const isReleased = await campaign.release(o.successor ?? null)
-    const nowMs = env.clock.monotonicMs()
-    // Standbys that poll need time to notice. A process that takes short turns does not wait for them, unless asked to.
-    const pollsMs = this.#askedToResign.has(campaign) ? pollMs : Math.min(pollMs, (ledMs ?? 0) - YIELD_MS)
+    const nowMs = this.#host.env.clock.monotonicMs()
     if (ledMs !== undefined)
-      this.#yields.set(claim.election, { atMs: nowMs, forPollsMs: notices.arrive ? 0 : pollsMs })
+      this.#yields.set(claim.election, { atMs: nowMs, forPollsMs: this.#headStartMs(campaign, ledMs) })
     this.#campaigns.delete(claim.election)
     this.#leftovers.released()
     this.#sweeper.released(nowMs)
@@ -183,6 +180,17 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
 
   get #lifeMs(): number {
     return this.leaseMs * (this.holding.size > 0 ? 1 : STANDBY_LEASES)
+  }
+
+  /**
+   * How long standbys that poll get to notice a release. Unless it was asked to resign, a process waits no longer than
+   * it has led, and not at all for a job.
+   */
+  #headStartMs(campaign: Campaign, ledMs: number): number {
+    const { notices, pollMs } = this.#host
+    if (notices.arrive) return 0
+    if (this.#askedToResign.has(campaign)) return pollMs
+    return campaign.claim.takesTurns === false ? 0 : Math.min(pollMs, ledMs - YIELD_MS)
   }
 
   async #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {

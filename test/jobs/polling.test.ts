@@ -1,0 +1,28 @@
+/** Jobs on a database that sends no notices, such as PostgreSQL behind PgBouncer. */
+import { expect, onTestFinished, test } from 'vitest'
+import { createJobs } from '../../src/jobs/index.ts'
+import { pause } from '../../src/waiting/pause.ts'
+import { scene } from '../support/database/scene.ts'
+
+test.each([
+  { replicas: 2, everyS: 1, workMs: 700, leaseMs: 10_000 },
+  { replicas: 3, everyS: 5, workMs: 4000, leaseMs: 60_000 },
+])(
+  '$replicas replicas run every tick of a job that takes $workMs ms and is due every $everyS s',
+  async ({ replicas, everyS, workMs, leaseMs }) => {
+    const { clock, start, within } = scene({ hasNotices: false })
+    const ticks: number[] = []
+    const processes = Array.from({ length: replicas }, (_, index) => start(`r${index}`, leaseMs))
+    for (const process of processes) {
+      const jobs = createJobs({ name: 'jobs', backend: process.backend, timezone: 'UTC' })
+      onTestFinished(() => within(leaseMs, jobs.close()))
+      jobs.cron('sync', `*/${everyS} * * * * *`, ({ tick, signal }) => {
+        ticks.push(tick.getTime())
+        return pause(process.clock, workMs, signal)
+      })
+    }
+    await clock.advanceAsync(20.5 * everyS * 1000)
+    expect(ticks).toEqual(Array.from({ length: 20 }, (_, index) => ticks[0]! + index * everyS * 1000))
+    expect(processes.flatMap(({ reports }) => reports)).toEqual([])
+  },
+)
