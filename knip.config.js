@@ -6,6 +6,7 @@ export default {
     'src/cli/main.ts',
     '{src,simulator}/**/*.worker.ts',
     'scripts/{verify,fix,servers,generate,api-names,smoke}.mjs',
+    'scripts/mutate/{judge,vitest.config}.mjs',
     'simulator/mutants/{trial,loader,vitest.config}.ts',
     'bench/*/*.{mjs,ts}',
     'examples/*/*.{js,ts}',
