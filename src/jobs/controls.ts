@@ -46,7 +46,16 @@ export interface Dismissal {
   readonly attempt: number
 }
 
-export type Control = Trigger | Pause | Cancellation | Dismissal
+/** Marks a forgotten job, as `forgetting.ts` describes. 0.5.0 and earlier erase it whenever they change the controls. */
+export interface Forgetting {
+  readonly type: 'forget'
+  readonly job: string
+  readonly id: number
+  /** The next tick that the job's record had. */
+  readonly nextTick: number | null
+}
+
+export type Control = Trigger | Pause | Cancellation | Dismissal | Forgetting
 
 /** The controls of one job, oldest first. */
 export type JobControls = readonly Control[]
@@ -177,15 +186,16 @@ function mapped({ lastId, entries }: Controls, change: (entry: Control) => Contr
 /** Since when an entry has mattered only to replicas that have not seen it. */
 function spentAt(entry: Control): number | undefined {
   if (entry.type === 'pause') return entry.until
-  // A dismissal may have to last for a year, so it gives way only if the memo is full.
-  if (entry.type === 'dismiss') return Number.MAX_VALUE
+  // These may have to last for a year, so they give way only if the memo is full.
+  if (entry.type === 'dismiss' || entry.type === 'forget') return Number.MAX_VALUE
   return entry.type === 'cancel' ? entry.id : undefined
 }
 
 function isControl(value: unknown): value is Control {
-  const { type, job, id, from, until = 0, tick } = fieldsOf(value)
+  const { type, job, id, from, until = 0, tick, nextTick } = fieldsOf(value)
   if (typeof job !== 'string') return false
   if (type === 'dismiss') return isTime(fieldsOf(value)['at'])
   if (type === 'pause') return isTime(from) && isTime(until)
+  if (type === 'forget') return isTime(id) && (nextTick === null || isTime(nextTick))
   return isTime(id) && (type === 'trigger' || (type === 'cancel' && (tick === null || isTime(tick))))
 }

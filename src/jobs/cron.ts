@@ -2,6 +2,7 @@
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { JobWork } from './attempt.ts'
+import { isGone, withoutForgottenTicks } from './forgetting.ts'
 import type { Job } from './job.ts'
 import { RETRY_MS } from './memos.ts'
 import { hasBegun, openKind, type StoredJob } from './stored-job.ts'
@@ -45,14 +46,17 @@ export class CronTicks {
   }
 
   async #catchUp(): Promise<void> {
-    const { backend, reports, list, job } = this.#job.parts
+    const { backend, reports, list, controls, job } = this.#job.parts
     const record = await this.#readPatiently()
     if (record === undefined) return
     reports.seen(record)
-    list.add(job, { isNew: false })
-    const { nextTick } = record
+    list.add(job, { mayBeMissing: true })
+    const current = withoutForgottenTicks(record, controls.of(job), this.#timetable)
+    // If ticks are dropped, the mark stays for replicas that have read the record before the new next tick is stored.
+    if (current === record && isGone(record, controls.of(job))) this.#job.endForgetting()
+    const { nextTick } = current
     const nowMs = backend.env.clock.wallMs()
-    const outstanding = this.#timetable.firstOutstanding(record)
+    const outstanding = this.#timetable.firstOutstanding(current)
     if (outstanding <= nowMs) await this.#askInWave(this.#timetable.latest(outstanding, nowMs))
     this.#job.advance()
     if (nextTick !== null && nextTick !== outstanding) await this.#defendNextTick()

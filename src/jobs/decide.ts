@@ -5,6 +5,7 @@
 import { isStopped } from './controls.ts'
 import { withUnwrittenEnd } from './facts.ts'
 import type { AskedTick, Draft, Facts, Pending, Report, RunId } from './facts.ts'
+import { withoutForgottenTicks } from './forgetting.ts'
 import { dueAt, finishedTriggers, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
 import { enterSkipped, giveUp, isPaused, skip } from './skipped-ticks.ts'
 import { isGuess, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
@@ -34,7 +35,7 @@ const LOOK_MAX_MS = 30_000
 const GUESS_WATCHED_MS = 3_600_000
 
 export function decide(facts: Facts): Decision {
-  const known = noteGuess(reviewTicks(applyEnds({ ...facts, reports: [] })))
+  const known = noteGuess(reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))))
   const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
   const record = facts.timetable?.withNextTick(held.record) ?? held.record
   const begin = dueRun(held)
@@ -59,6 +60,10 @@ function applyEnds(draft: Draft): Draft {
     return record !== before
   })
   return { ...draft, record, pending: { ...draft.pending, ends } }
+}
+
+function dropForgottenTicks(draft: Draft): Draft {
+  return { ...draft, record: withoutForgottenTicks(draft.record, draft.controls, draft.timetable) }
 }
 
 /** The replica of a run that seems interrupted may still deliver its failure, and with it a retry. */

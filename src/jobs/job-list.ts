@@ -8,6 +8,7 @@ import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 import type { Election } from '../election/election.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { storedError } from '../input/stored-error.ts'
+import { pause } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { CLOSE_MS, coalesced, MEMO_BYTES, type MemoBackend } from './memos.ts'
 import { SharedMemo } from './shared-memo.ts'
@@ -19,6 +20,9 @@ export const REFUSAL_LENGTH_MAX = 1000
 /** A replica repeats its refusal for as long as it lasts, so one that is left by a stopped replica expires. */
 const REFUSAL_REPEATED_MS = 60_000
 const REFUSAL_KEPT_MS = 5 * REFUSAL_REPEATED_MS
+const OTHER_MODE_PAUSE_MS = 200
+/** A process that died while it was changing the list holds its election for a lease. */
+const OTHER_MODE_LEASES = 3
 
 /** The store refuses a job to a replica, as when a Role omits the job's Lease. Times are in ms since 1970. */
 export interface Refusal {
@@ -71,11 +75,11 @@ export class JobList {
   }
 
   /**
-   * Lists a job in the background, once per process, and withdraws its refusal. `isNew`: the store had no record, so it
-   * may have lost the list.
+   * Lists a job in the background, and withdraws its refusal. That happens once per process, unless the job
+   * `mayBeMissing` because it was forgotten or the store has lost data.
    */
-  add(job: string, { isNew }: { readonly isNew: boolean }): void {
-    if (isNew || !this.#added.has(job)) this.#added.set(job, this.#add(job))
+  add(job: string, { mayBeMissing }: { readonly mayBeMissing: boolean }): void {
+    if (mayBeMissing || !this.#added.has(job)) this.#added.set(job, this.#add(job))
   }
 
   /** Marks a job that cannot run in the background, if `error` is a refusal and not an outage. */
@@ -94,14 +98,14 @@ export class JobList {
     this.#refusals.set(job, refusal)
     this.#added.delete(job)
     // The job has reported the refusal, and the store may well refuse the list too.
-    this.#memo.update({ type: 'refused', refusal }).catch(() => undefined)
+    this.#update({ type: 'refused', refusal }).catch(() => undefined)
   }
 
-  async remove(job: string): Promise<void> {
+  async remove(job: string, signal: AbortSignal): Promise<void> {
     await this.#added.get(job)
     this.#added.delete(job)
     const { jobs, refusals } = await this.#read()
-    if (jobs.has(job) || refusals.has(job)) await this.#memo.update({ type: 'removed', job })
+    if (jobs.has(job) || refusals.has(job)) await this.#update({ type: 'removed', job }, signal)
   }
 
   async close(): Promise<void> {
@@ -120,11 +124,26 @@ export class JobList {
     try {
       const { jobs, refusals } = await this.#read()
       const isOutdated = wasRefused || refusals.has(job) || !jobs.has(job)
-      if (isOutdated && !this.#refusals.has(job)) await this.#memo.update({ type: 'listed', job })
+      if (isOutdated && !this.#refusals.has(job)) await this.#update({ type: 'listed', job })
     } catch (error) {
       // The job's next tick tries again.
       this.#added.delete(job)
       if (!isMandateError(error, 'CLOSED')) this.#report(error)
+    }
+  }
+
+  /** `mandate job forget` does not know the replicas' exclusivity, and an election refuses a second one while it is held. */
+  async #update(change: Change, signal?: AbortSignal): Promise<unknown> {
+    const { env, timing } = this.#backend
+    const untilMs = env.clock.monotonicMs() + OTHER_MODE_LEASES * timing.leaseMs
+    for (;;) {
+      try {
+        return await this.#memo.update(change, signal)
+      } catch (error) {
+        const isOtherMode = isMandateError(error, 'INVALID_OPTIONS') && error.details.option === 'exclusivity'
+        if (!isOtherMode || env.clock.monotonicMs() >= untilMs) throw error
+      }
+      await pause(env.clock, OTHER_MODE_PAUSE_MS, signal)
     }
   }
 

@@ -12,12 +12,13 @@ import type { JobWork } from './attempt.ts'
 import { withoutTriggers } from './controls.ts'
 import { decide, type Step } from './decide.ts'
 import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type View } from './facts.ts'
+import { forgettingIn, withoutForgetting } from './forgetting.ts'
 import { holdElection } from './hold-election.ts'
 import type { JobParts } from './job-parts.ts'
 import { RETRY_MS } from './memos.ts'
 import { finishedTriggers } from './run-rules.ts'
 import { Runner } from './runner.ts'
-import type { StoredJob } from './stored-job.ts'
+import { accountedTick, type StoredJob } from './stored-job.ts'
 import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
@@ -108,6 +109,17 @@ export class Job {
     if (this.closing.aborted) return
     this.parts.reports.storeFailed(error)
     this.parts.list.storeFailed(this.parts.job, error)
+  }
+
+  /** Lists the job again if it was forgotten. It happens in the background, and after a failure the next run tries again. */
+  endForgetting(): void {
+    const { controls, list, reports, job } = this.parts
+    const mark = forgettingIn(controls.of(job))
+    if (mark === undefined) return
+    list.add(job, { mayBeMissing: true })
+    controls
+      .update((all) => withoutForgetting(all, mark))
+      .catch((error: unknown) => reports.storeFailed(error))
   }
 
   /** Starts nothing new, and waits for the run that is under way. */
@@ -231,10 +243,12 @@ export class Job {
     if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claim(next.tick))) return
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid() || this.closing.aborted) return
-    list.add(job, { isNew: stored.isNew })
+    list.add(job, { mayBeMissing: stored.isNew })
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
+    if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
+      this.endForgetting()
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)

@@ -84,8 +84,9 @@ export interface Jobs {
    */
   readonly metrics: () => Promise<string>
   /**
-   * Removes a retired job from `mandate status`, the dashboard and the metrics. Its record stays.
-   * @throws BACKEND_UNAVAILABLE, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
+   * Removes a retired job from `mandate status`, the dashboard and the metrics. Its record and any pause stay. If it is
+   * scheduled again, it starts with its next tick. A replica that still has it loses no tick, and lists it at its next run.
+   * @throws BACKEND_UNAVAILABLE, TIMEOUT, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
    */
   readonly forget: (job: string) => Promise<void>
   /**

@@ -79,8 +79,9 @@ class ReplicaJobs implements Jobs {
     const { name, leaseMs } = this.#settings
     this.#defaults = jobSettings({ onInterrupted, catchUpMs, retries, timeoutMs }, defaultSettings(leaseMs))
     this.#shared = this.#sharedParts()
-    const { backend, controls } = this.#shared
-    this.#operator = new JobOperator({ name, backend, leaseMs, controls, offers: (job) => this.#offers(job) })
+    const { backend, controls, list } = this.#shared
+    const offers = (job: string) => this.#offers(job)
+    this.#operator = new JobOperator({ name, backend, leaseMs, controls, list, offers })
     this.#phase = { type: 'connecting', since: this.#nowMs }
     this.#connected = this.#connect()
   }
@@ -118,6 +119,7 @@ class ReplicaJobs implements Jobs {
   readonly pause: Jobs['pause'] = (job) => this.#operate('pause', job)
   readonly resume: Jobs['resume'] = (job) => this.#operate('resume', job)
   readonly cancel: Jobs['cancel'] = (job) => this.#operate('cancel', job)
+  readonly forget: Jobs['forget'] = (job) => this.#operate('forget', job)
 
   readonly unschedule: Jobs['unschedule'] = async (name) => {
     checkJobName(name)
@@ -152,12 +154,6 @@ class ReplicaJobs implements Jobs {
     const { backend } = this.#shared
     const records = await readJobs(backend, name, this.#closed.signal)
     return prometheusText(jobMetrics(name, records, backend.env.clock.wallMs()))
-  }
-
-  readonly forget: Jobs['forget'] = async (job) => {
-    checkJobName(job)
-    this.#closed.signal.throwIfAborted()
-    await this.#shared.list.remove(job)
   }
 
   readonly close = (): Promise<void> => (this.#closing ??= this.#close());
@@ -227,7 +223,7 @@ class ReplicaJobs implements Jobs {
     )
   }
 
-  async #operate(action: 'trigger' | 'pause' | 'resume' | 'cancel', job: string): Promise<void> {
+  async #operate(action: 'trigger' | 'pause' | 'resume' | 'cancel' | 'forget', job: string): Promise<void> {
     this.#closed.signal.throwIfAborted()
     await this.#context.runInAsyncScope(() => this.#operator[action](job))
   }

@@ -3,11 +3,13 @@ import { formatDuration } from '../input/duration.ts'
 import { NoAnswer, requestWithin } from '../waiting/within.ts'
 import { withCancellation, withPause, withResumption, withTrigger, type Controls } from './controls.ts'
 import { withDismissal, type FailedRun } from './dismissal.ts'
+import { withForgetting } from './forgetting.ts'
+import type { JobList } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { jobElection } from './names.ts'
 import { check, checkJobName } from './options.ts'
 import { readStoredJob } from './read-jobs.ts'
-import type { StoredControls } from './stored-controls.ts'
+import { isRefusal, type StoredControls } from './stored-controls.ts'
 import { emptyRecord, runIn, type StoredJob } from './stored-job.ts'
 
 /** A request may have to wait for a process that died while it was storing its own. */
@@ -19,11 +21,12 @@ export interface OperatorParts {
   readonly backend: MemoBackend
   readonly leaseMs: number
   readonly controls: StoredControls
+  readonly list: JobList
   /** How this process offers a job. Such a job may have no record yet. */
   offers(job: string): 'cron' | 'run' | undefined
 }
 
-/** Stores the requests of `jobs.trigger()`, `pause()`, `resume()` and `cancel()`, and of `mandate job`. */
+/** Stores the requests of `jobs.trigger()`, `pause()`, `resume()`, `cancel()` and `forget()`, and of `mandate job`. */
 export class JobOperator {
   readonly #parts: OperatorParts
 
@@ -65,6 +68,23 @@ export class JobOperator {
     return this.#request(job, () => (controls) => withDismissal(controls, job, run, this.#nowMs))
   }
 
+  /** Also accepts a job without a record, which is listed if the store refuses it to a replica. A pause stays. */
+  forget(job: string): Promise<void> {
+    const { name, backend, controls, list } = this.#parts
+    return this.#withinLimit(job, async (signal) => {
+      // The mark comes last, because it tells a replica that still has the job to list it again.
+      await list.remove(job, signal)
+      try {
+        const record = await readStoredJob(backend, jobElection(name, job), signal)
+        if (record !== undefined)
+          await controls.update((all) => withForgetting(all, record, this.#nowMs), signal)
+      } catch (error) {
+        // A role may omit the controls, or the record of a retired job.
+        if (!isRefusal(error) && !controls.isDenied) throw error
+      }
+    })
+  }
+
   get #nowMs(): number {
     return Math.floor(this.#parts.backend.env.clock.wallMs())
   }
@@ -74,20 +94,22 @@ export class JobOperator {
     return Math.max(this.#nowMs, (runIn(record, 'trigger').tick ?? 0) + 1)
   }
 
-  async #request(
-    job: string,
-    changeFor: (record: StoredJob) => (controls: Controls) => Controls,
-  ): Promise<void> {
+  #request(job: string, changeFor: (record: StoredJob) => (controls: Controls) => Controls): Promise<void> {
+    const { name, backend, controls } = this.#parts
+    return this.#withinLimit(job, async (signal) => {
+      const record = await readStoredJob(backend, jobElection(name, job), signal)
+      const isKnown = record !== undefined || this.#parts.offers(job) !== undefined
+      check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
+      await controls.update(changeFor(record ?? emptyRecord(job)), signal)
+    })
+  }
+
+  async #withinLimit(job: string, request: (signal: AbortSignal) => Promise<void>): Promise<void> {
     checkJobName(job)
-    const { name, backend, leaseMs, controls } = this.#parts
+    const { backend, leaseMs } = this.#parts
     const timeoutMs = Math.max(REQUEST_MIN_MS, REQUEST_LEASES * leaseMs)
     try {
-      await requestWithin(backend.env.clock, { timeoutMs }, async (signal) => {
-        const record = await readStoredJob(backend, jobElection(name, job), signal)
-        const isKnown = record !== undefined || this.#parts.offers(job) !== undefined
-        check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
-        await controls.update(changeFor(record ?? emptyRecord(job)), signal)
-      })
+      await requestWithin(backend.env.clock, { timeoutMs }, request)
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error
       const message = `the store did not confirm the request for job '${job}' within ${formatDuration(timeoutMs)}, but may have stored it`

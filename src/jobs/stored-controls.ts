@@ -63,7 +63,7 @@ export class StoredControls {
 
   /** The outage that the polls have met. */
   get failure(): OngoingFailure | undefined {
-    return this.#isDenied ? undefined : this.#failure
+    return this.isDenied ? undefined : this.#failure
   }
 
   of(job: string): JobControls {
@@ -98,7 +98,7 @@ export class StoredControls {
 
   /** Call it when the store has allowed something else, so that a refusal of everything is not mistaken for this one. */
   adviseIfDenied(): void {
-    if (this.#hasAdvised || !this.#isDenied) return
+    if (this.#hasAdvised || !this.isDenied) return
     this.#hasAdvised = true
     const message = `ticks run, but this replica ignores triggers, pauses and cancellations, because it cannot read '${this.#election}': ${messageOf(this.#failure?.error)}`
     this.#backend.env.report({
@@ -128,7 +128,8 @@ export class StoredControls {
     await Promise.all([this.#memo?.close(), this.#polling])
   }
 
-  get #isDenied(): boolean {
+  /** Whether the store keeps the controls from this replica, as opposed to being down. */
+  get isDenied(): boolean {
     if (this.#failure === undefined) return false
     if (isRefusal(this.#failure.error)) return true
     const unreadMs = this.#backend.env.clock.monotonicMs() - (this.#unreadSinceMs ?? Infinity)
@@ -146,7 +147,7 @@ export class StoredControls {
       if (this.#lost.length > 0 && this.#updates.size === 0) this.update((all) => all).catch(() => undefined)
     } catch (error) {
       this.#failure = { error, since: this.#failure?.since ?? this.#backend.env.clock.wallMs() }
-      if (!this.#isDenied) throw error
+      if (!this.isDenied) throw error
     }
   }
 

@@ -19,6 +19,10 @@ export class Timetable {
     this.#sinceMs = sinceMs
   }
 
+  get firstSinceRegistration(): number {
+    return this.next(this.#sinceMs)
+  }
+
   /** The newest tick from `first` up to `untilMs`, found by bisection. `first` is a tick that is due. */
   latest(first: number, untilMs: number): number {
     let tick = first

@@ -372,5 +372,6 @@ describe('a request', () => {
     expect([a.jobs.state.type, (await recordIn(world, a, 'sync')).outcome]).toEqual(['ready', 'succeeded'])
     expect(world.advice).toEqual([expect.stringContaining(`cannot read '${CONTROLS}'`)])
     await expect(world.settle(a.jobs.pause('sync'))).rejects.toBe(refusal)
+    await world.settle(a.jobs.forget('sync'))
   })
 })

@@ -3,7 +3,7 @@ import { MandateError } from '../../../errors.ts'
 import { createElection } from '../../../index.ts'
 import { withFlags } from '../../../input/shell-command.ts'
 import { controlsOf, triggersIn } from '../../../jobs/controls.ts'
-import { parseList } from '../../../jobs/job-list.ts'
+import { JobList, parseList } from '../../../jobs/job-list.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
 import { jobCommand, jobElection, listElection } from '../../../jobs/names.ts'
 import { JobOperator } from '../../../jobs/operator.ts'
@@ -49,14 +49,13 @@ export class RemoteJob {
     const backend = checkedBackend(given)
     // The command may run on the same host as a replica, so it must not take that replica's default id.
     const candidate = { id: `operator-${backend.env.random.id()}` }
-    const controls = new StoredControls(backend, name, {
-      lock: (election) => createElection({ name: election, backend, candidate, logger: false }),
-      changed: () => undefined,
-    })
+    const lock = (election: string) => createElection({ name: election, backend, candidate, logger: false })
+    const controls = new StoredControls(backend, name, { lock, changed: () => undefined })
+    const list = new JobList(backend, lock(listElection(name)))
     const { leaseMs } = backend.timing
     this.name = name
     this.job = job
-    this.operator = new JobOperator({ name, backend, leaseMs, controls, offers: () => undefined })
+    this.operator = new JobOperator({ name, backend, leaseMs, controls, list, offers: () => undefined })
     this.#backend = backend
     this.#flags = flags
   }
