@@ -1,7 +1,7 @@
 // What happens when a leader is cut off or paused: how soon another one leads, and how long both claim to.
 import { Candidate, nodeCandidate } from '../harness/candidate.mjs'
 import { now, sleep } from '../harness/figures.mjs'
-import { duration, table } from '../harness/page.mjs'
+import { duration, leaseWait, table } from '../harness/page.mjs'
 import { until } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
@@ -36,11 +36,13 @@ async function trial({ store, server, library }, fault) {
     else leader.kill('SIGSTOP')
     const ledAt = await until(() => standby.ledAt, 'a successor', TAKEOVER_WITHIN_MS).catch(() => undefined)
     standby.throwIfExited()
-    if (ledAt === undefined) return { takeover: `none in ${TAKEOVER_WITHIN_MS / 1000} s`, overlap: '-' }
+    if (ledAt === undefined)
+      return { takeover: `no successor in ${TAKEOVER_WITHIN_MS / 1000} s`, overlap: '-' }
     const awakeAt = fault === 'cut' ? ledAt : now()
     leader.kill('SIGCONT')
     await sleep(WATCH_MS)
-    return { takeover: duration(ledAt - since), overlap: describeOverlap(leader.claims.at(-1) - awakeAt) }
+    const takeover = leaseWait(ledAt - since, stores[store].leaseMs) ?? duration(ledAt - since)
+    return { takeover, overlap: describeOverlap(leader.claims.at(-1) - awakeAt) }
   } finally {
     leader.kill('SIGKILL')
     standby?.kill('SIGKILL')

@@ -37,7 +37,12 @@ export function chart(rows) {
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" ${size} font-family="sans-serif" font-size="12" fill="#1f2328">`,
     `<rect ${size} fill="#fff"/>`,
-    text(12, 24, 'Median time without a leader (logarithmic scale, shorter is better)', 'font-size="15"'),
+    text(
+      12,
+      24,
+      'Time without a leader: the median, or the lease if a successor waits for it (logarithmic scale)',
+      'font-size="15"',
+    ),
     ...rows.map(({ label }, row) => text(12, topOf(row) + 12, label)),
     ...titles.flatMap((title, index) => panel(rows, title, LABEL_WIDTH + index * PANEL_WIDTH)),
     '</svg>\n',

@@ -1,5 +1,6 @@
 // Who is measured on each store. After the events in `prompt` a successor leads at once; after those in `leased` it
-// waits for a lease. `command` starts one of the three candidates of an election.
+// waits for a lease, which is Mandate's default on that store unless `leaseMs` is set.
+// `command` starts one of the three candidates of an election.
 import { fileURLToPath } from 'node:url'
 import { classPath } from '../../scripts/servers/zookeeper.mjs'
 import { nodeCandidate } from '../harness/candidate.mjs'
@@ -27,9 +28,9 @@ function mandate(label, { prompt, leased = [] }, settings) {
   return { label, prompt, leased, command }
 }
 
-export const byDefault = mandate('Mandate', RELEASES_ON_STOP)
-export const releasing = mandate('Mandate, releaseOnExit', { prompt: ['crash'] }, { releaseOnExit: true })
-export const tokenMode = mandate('Mandate, token mode', { prompt: ['kill'] }, { exclusivity: 'token' })
+const byDefault = mandate('Mandate', RELEASES_ON_STOP)
+const releasing = mandate('Mandate, releaseOnExit', { prompt: ['crash'] }, { releaseOnExit: true })
+const tokenMode = mandate('Mandate, token mode', { prompt: ['kill'] }, { exclusivity: 'token' })
 
 function library(label, { prompt, leased }) {
   return { label, prompt, leased, command: ({ url, name }) => nodeCandidate({ library: label, url, name }) }
@@ -85,7 +86,7 @@ export const contenders = {
   ],
   mysql: [byDefault, releasing, library('GET_LOCK', ENDS_WITH_CONNECTION)],
   redis: [byDefault, releasing, library('redis-semaphore', RELEASES_ON_STOP)],
-  etcd: [byDefault, program('etcdctl elect', etcdctl)],
+  etcd: [byDefault, { ...program('etcdctl elect', etcdctl), leaseMs: 60_000 }],
   raft: [byDefault, releasing, tokenMode],
   consul: [byDefault, program('consul lock', consulLock)],
   zookeeper: [byDefault, releasing, program('Curator LeaderLatch', curator, 3000)],

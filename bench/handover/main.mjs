@@ -1,10 +1,10 @@
 // How long an election has no leader after a stop, a crash and kill -9, with default settings.
-import { distribution, median, now } from '../harness/figures.mjs'
-import { duration, table } from '../harness/page.mjs'
+import { distribution, now } from '../harness/figures.mjs'
+import { duration, leaseWait, table } from '../harness/page.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { stores } from '../servers/stores.mjs'
 import { chart } from './chart.mjs'
-import { byDefault, contenders, events, releasing, tokenMode } from './contenders.mjs'
+import { contenders, events } from './contenders.mjs'
 import { Contest } from './contest.mjs'
 
 const section = openSection(
@@ -21,7 +21,9 @@ const JITTER_MS = 50
 
 const servers = new Map()
 const rows = section.stores
-  .flatMap((store) => contenders[store].map((contender) => ({ ...contender, store })))
+  .flatMap((store) =>
+    contenders[store].map((contender) => ({ leaseMs: stores[store].leaseMs, ...contender, store })),
+  )
   .map((contender) => ({ ...contender, samples: { stop: [], crash: [], kill: [] } }))
 const nameOf = ({ store, label }) => `${stores[store].title}: ${label}`
 const contestOf = (row) => new Contest(row, servers.get(row.store).url)
@@ -35,7 +37,7 @@ async function measureLeased(row, event) {
     const endMs = now() + size.leasedMs
     do row.samples[event].push(await contest.trial(events[event].signal, size.renewalMs))
     while (now() < endMs)
-    progress(`${what}: ${cell(row.samples[event])}`)
+    progress(`${what}: ${cell(row, event)}`)
   })
   contest.close()
 }
@@ -65,26 +67,20 @@ async function measurePrompt(store) {
   for (const contest of contests.values()) contest.close()
 }
 
-function cell(samples) {
-  const { n, p50, max } = distribution(samples)
-  return n === 0 ? '-' : `**${duration(p50)}** (${duration(max)}, ${n})`
+/** The lease if the trials waited for it, and otherwise their median. */
+function typical({ samples, leased, leaseMs }, event) {
+  const { p50, max } = distribution(samples[event])
+  const wait = max !== null && leased.includes(event) ? leaseWait(max, leaseMs) : undefined
+  return wait === undefined ? { ms: p50, text: duration(p50) } : { ms: leaseMs, text: wait }
 }
 
-function byEvent({ samples }, describe) {
-  return Object.fromEntries(
-    Object.entries(events).map(([event, { title }]) => [title, describe(samples[event])]),
-  )
+function cell(row, event) {
+  const { n, max } = distribution(row.samples[event])
+  return n === 0 ? '-' : `**${typical(row, event).text}** (${duration(max)}, ${n})`
 }
 
-function summaryOf(store) {
-  const rowOf = ({ label }) => rows.find((row) => row.store === store && row.label === label)
-  const typical = (samples = []) => duration(median(samples))
-  return {
-    store: stores[store].title,
-    ...byEvent(rowOf(byDefault), typical),
-    'exception with `releaseOnExit`': typical(rowOf(releasing)?.samples.crash),
-    'kill -9 in token mode': typical(rowOf(tokenMode)?.samples.kill),
-  }
+function byEvent(row, describe) {
+  return Object.fromEntries(Object.entries(events).map(([event, { title }]) => [title, describe(row, event)]))
 }
 
 for (const store of section.stores)
@@ -98,15 +94,15 @@ for (const [store, server] of servers) {
 }
 
 section.publish(
-  '![The medians of the following table, on a logarithmic scale](handover.svg)',
+  '![The following table, on a logarithmic scale](handover.svg)',
   table(
     served.map((row) => ({ store: stores[row.store].title, candidates: row.label, ...byEvent(row, cell) })),
   ),
 )
+const lengthOf = (row, event) => typical(row, event).ms
 const bars = served.map((row) => ({
   label: nameOf(row),
   isOurs: row.label.startsWith('Mandate'),
-  values: byEvent(row, median),
+  values: byEvent(row, lengthOf),
 }))
 section.writeFile('docs/handover.svg', chart(bars))
-section.writeBlock('README.md', table([...servers.keys()].map(summaryOf)))

@@ -1,13 +1,29 @@
 // The parts of a Markdown page that a benchmark writes.
 import { markdownTable } from './figures.mjs'
 
-/** Replaces what stands between `<!-- bench NAME -->` and `<!-- /bench NAME -->`. */
-export function withBlock(page, name, text) {
+/** A store may need this long to notice that a lease has expired, and a successor to start. */
+const NOTICE_MS = 1000
+
+/** Splits a page into the text between `<!-- bench NAME -->` and `<!-- /bench NAME -->`, and the text around it. */
+function splitAt(page, name) {
   const [opening, closing] = [`<!-- bench ${name} -->`, `<!-- /bench ${name} -->`]
   const from = page.indexOf(opening)
   const to = page.indexOf(closing, from)
   if (from === -1 || to === -1) throw new Error(`the page needs ${opening} and ${closing}`)
-  return `${page.slice(0, from)}${opening}\n\n${text}\n\n${page.slice(to)}`
+  const start = from + opening.length
+  return { before: page.slice(0, start), block: page.slice(start, to), after: page.slice(to) }
+}
+
+export function withBlock(page, name, text) {
+  const { before, after } = splitAt(page, name)
+  return `${before}\n\n${text}\n\n${after}`
+}
+
+/** Reads the table in a block back, in the form that `table` takes. */
+export function rowsOf(page, name) {
+  const lines = splitAt(page, name).block.matchAll(/^\| (.*) \|$/gm)
+  const [head, , ...rows] = Array.from(lines, ([, line]) => line.split(' | '))
+  return rows.map((cells) => Object.fromEntries(head.map((title, column) => [title, cells[column]])))
 }
 
 /** The keys of the rows are the column headings. A measurement that failed is undefined, and has no row. */
@@ -20,6 +36,14 @@ export function table(rows) {
 export function duration(ms) {
   if (ms === null) return '-'
   return ms < 1000 ? `${ms.toFixed(ms < 100 ? 1 : 0)} ms` : `${(ms / 1000).toFixed(1)} s`
+}
+
+/**
+ * Describes a wait for a lease, whose length only shows how long ago the last renewal was. Returns undefined if the
+ * lease is unknown or does not explain the slowest trial.
+ */
+export function leaseWait(slowestMs, leaseMs) {
+  return slowestMs <= leaseMs + NOTICE_MS ? `up to the ${leaseMs / 1000} s lease` : undefined
 }
 
 export const integer = (value) => Math.round(value).toLocaleString('en-US')

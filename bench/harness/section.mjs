@@ -2,9 +2,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { describeMachine, fail, load, machine, readOptions, runOf } from './figures.mjs'
 import { withBlock } from './page.mjs'
+import { summaryOf } from './summary.mjs'
 
 const failures = new Set()
 const inRoot = (path) => new URL(`../../${path}`, import.meta.url)
+const read = (path) => readFileSync(inRoot(path), 'utf8')
 
 export const progress = (text) => console.error(`${new Date().toTimeString().slice(0, 8)} ${text}`)
 
@@ -32,9 +34,7 @@ export function openSection(name, stores, otherStores = []) {
     if (!quick && only === undefined) writeFileSync(inRoot(path), text)
   }
 
-  function writeBlock(path, text, block = name) {
-    writeFile(path, withBlock(readFileSync(inRoot(path), 'utf8'), block, text))
-  }
+  const writeBlock = (path, text, block) => writeFile(path, withBlock(read(path), block, text))
 
   function publishIn(block, ...paragraphs) {
     if (failures.size > 0) paragraphs.push(`These measurements failed: ${[...failures].join('; ')}.`)
@@ -44,8 +44,9 @@ export function openSection(name, stores, otherStores = []) {
     console.log(`\n${text}\n`)
     writeBlock('docs/performance.md', text, block)
     writeBlock('docs/performance.md', describeMachine(machine()), 'machine')
+    writeBlock('README.md', summaryOf(read('docs/performance.md')), 'summary')
   }
 
   const publish = (...paragraphs) => publishIn(name, ...paragraphs)
-  return { quick, stores: only === undefined ? stores : [only], publish, publishIn, writeBlock, writeFile }
+  return { quick, stores: only === undefined ? stores : [only], publish, publishIn, writeFile }
 }

@@ -1,7 +1,7 @@
 // How long a single replica takes to work again when its supervisor restarts it after kill -9.
 import { Candidate, nodeCandidate } from '../harness/candidate.mjs'
 import { median, now, sleep } from '../harness/figures.mjs'
-import { duration, table } from '../harness/page.mjs'
+import { duration, leaseWait, table } from '../harness/page.mjs'
 import { temporaryFolder, until } from '../harness/processes.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { stores } from '../servers/stores.mjs'
@@ -63,7 +63,7 @@ async function measureReleased(row) {
   return {
     replica: row.label,
     'after SIGTERM': duration(median(samples.SIGTERM)),
-    'after kill -9': duration(row.byDefault ?? null),
+    'after kill -9': leaseWait(row.byDefault, stores[row.store].leaseMs) ?? duration(row.byDefault ?? null),
     'after kill -9 with `releaseOnExit`': duration(median(samples.SIGKILL)),
   }
 }

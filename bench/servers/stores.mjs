@@ -1,4 +1,5 @@
-// For each backend: its name in a table, how its server starts, and the least options that reach that server.
+// For each backend: its name in a table, how its server starts, the least options that reach that server, and the
+// default lease if its figures are published.
 import { consul, etcd, zookeeper } from './coordinators.mjs'
 import { mysql, postgres, redis } from './databases.mjs'
 import { kubernetes } from './kubernetes.mjs'
@@ -6,14 +7,19 @@ import { kubernetes } from './kubernetes.mjs'
 const database = (url) => ({ database: url })
 
 export const stores = {
-  postgres: { title: 'PostgreSQL', start: postgres, options: database },
-  mysql: { title: 'MariaDB', start: mysql, options: database },
-  redis: { title: 'Redis', start: redis, options: database },
-  etcd: { title: 'etcd', start: etcd, options: (url) => ({ endpoints: [url] }) },
+  postgres: { title: 'PostgreSQL', start: postgres, options: database, leaseMs: 10_000 },
+  mysql: { title: 'MariaDB', start: mysql, options: database, leaseMs: 10_000 },
+  redis: { title: 'Redis', start: redis, options: database, leaseMs: 10_000 },
+  etcd: { title: 'etcd', start: etcd, options: (url) => ({ endpoints: [url] }), leaseMs: 5000 },
   consul: { title: 'Consul', start: consul, options: (url) => ({ address: url }) },
   zookeeper: { title: 'ZooKeeper', start: zookeeper, options: (url) => ({ servers: [url] }) },
-  kubernetes: { title: 'Kubernetes', start: kubernetes, options: (url) => ({ kubeconfig: url }) },
-  raft: { title: 'Raft', start: async () => ({ close: async () => undefined }) },
+  kubernetes: {
+    title: 'Kubernetes',
+    start: kubernetes,
+    options: (url) => ({ kubeconfig: url }),
+    leaseMs: 15_000,
+  },
+  raft: { title: 'Raft', start: async () => ({ close: async () => undefined }), leaseMs: 1000 },
 }
 
 export async function withServer(store, use, settings) {

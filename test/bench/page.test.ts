@@ -1,8 +1,10 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { chart } from '../../bench/handover/chart.mjs'
-import { table, withBlock } from '../../bench/harness/page.mjs'
+import { leaseWait, table, withBlock } from '../../bench/harness/page.mjs'
+import { summaryOf } from '../../bench/harness/summary.mjs'
 
+const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
 const block = (name: string, text: string): string =>
   `<!-- bench ${name} -->\n\n${text}\n\n<!-- /bench ${name} -->`
 
@@ -17,14 +19,24 @@ describe('a published benchmark', () => {
   })
 
   it.each([
-    ['README.md', ['handover']],
+    ['README.md', ['summary']],
     [
       'docs/performance.md',
-      ['handover', 'faults', 'databases', 'jobs queues', 'jobs replicas', 'jobs', 'spread', 'cost'],
+      ['handover', 'faults', 'databases', 'jobs queues', 'jobs replicas', 'bursts', 'spread', 'cost'],
     ],
   ])('finds its block in %s', (path, names) => {
-    const page = readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
+    const page = read(path)
     for (const name of names) expect(withBlock(page, name, 'new')).toContain(block(name, 'new'))
+  })
+
+  it('has the same figures in the README as in the manual', () => {
+    expect(read('README.md')).toContain(block('summary', summaryOf(read('docs/performance.md'))))
+  })
+
+  it('shows a wait as the lease only if the lease explains it', () => {
+    expect(leaseWait(7800, 10_000)).toBe('up to the 10 s lease')
+    expect(leaseWait(23_700, 10_000)).toBeUndefined()
+    expect(leaseWait(7800, undefined)).toBeUndefined()
   })
 
   it('leaves out the row of a failed measurement', () => {

@@ -1,4 +1,4 @@
-// One replica of the jobs benchmark. It registers its jobs when told to, and reports how late each run started.
+// One replica of the benchmark of bursts. It registers its jobs when told to, and reports how late each run started.
 import { Cron } from 'croner'
 import { createJobs } from 'mandate/jobs'
 import { postgres } from 'mandate/postgres'

@@ -6,13 +6,13 @@ import { distribution, now, sleep } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { until } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
-import { attempt, progress } from '../harness/section.mjs'
+import { attempt, openSection, progress } from '../harness/section.mjs'
 import { withServer } from '../servers/stores.mjs'
 
-const SIZES = {
-  full: { ticks: 12, jobs: 1000, idleMs: 20_000 },
-  quick: { ticks: 3, jobs: 100, idleMs: 2000 },
-}
+const section = openSection('bursts', ['postgres'])
+const size = section.quick
+  ? { ticks: 3, jobs: 100, bursts: 2, idleMs: 2000 }
+  : { ticks: 12, jobs: 1000, bursts: 3, idleMs: 20_000 }
 /** Registration is over when only renewals and polls have been sent for this long. */
 const QUIET_MS = 4500
 const QUIET_REQUESTS = 12
@@ -25,7 +25,7 @@ const SHARED_JOBS = 12
 /** Gives `use` functions that register jobs on three replicas, wait for their runs, and read their total CPU time. */
 async function withReplicas(settings, use) {
   const replicas = [1, 2, 3].map(() =>
-    fork(new URL('burst-replica.mjs', import.meta.url), [JSON.stringify(settings)]),
+    fork(new URL('replica.mjs', import.meta.url), [JSON.stringify(settings)]),
   )
   const runs = []
   const readings = []
@@ -55,9 +55,29 @@ async function withReplicas(settings, use) {
   }
 }
 
-function dailyIn(ms) {
-  const due = new Date(Date.now() + ms)
-  return `${due.getSeconds()} ${due.getMinutes()} ${due.getHours()} * * *`
+/** An expression that is first due in `inMs`, rounded down to a second, and then at a longer interval. */
+function repeating(inMs) {
+  const period = [15, 20, 30].find((seconds) => seconds * 1000 > inMs) ?? 60
+  const firstAt = Math.floor((Date.now() + inMs) / 1000) * 1000
+  const seconds = Array.from({ length: 60 / period }, (_, index) => (firstAt / 1000 + index * period) % 60)
+  return { expression: `${seconds.join(',')} * * * * *`, firstAt, periodMs: period * 1000 }
+}
+
+/** The delays and the CPU time of each burst. The first one runs code that V8 has not optimized yet. */
+function measureBursts(contender, url, firstInMs) {
+  return withReplicas({ contender, url, name: 'burst' }, async ({ register, delaysOf, cpuMs }) => {
+    const { expression, firstAt, periodMs } = repeating(firstInMs)
+    register(size.jobs, expression)
+    const bursts = []
+    for (let index = 0; index < size.bursts; index++) {
+      await sleep(firstAt + index * periodMs - 100 - Date.now())
+      const beforeMs = await cpuMs()
+      const delays = (await delaysOf((index + 1) * size.jobs)).slice(index * size.jobs)
+      await sleep(SETTLE_MS)
+      bursts.push({ ...distribution(delays), cpuMs: (await cpuMs()) - beforeMs })
+    }
+    return bursts
+  })
 }
 
 /** For each tick, the most runs that one replica has taken. */
@@ -68,24 +88,13 @@ function busiestOf(runs) {
   })
 }
 
-async function measureStarts(contender, url, burstInMs, size) {
+async function measureStarts(contender, url, burstInMs) {
   progress(contender)
   const single = await withReplicas({ contender, url, name: 'single' }, async ({ register, delaysOf }) => {
     register(1, '* * * * * *')
     return distribution((await delaysOf(WARM_UP_TICKS + size.ticks)).slice(WARM_UP_TICKS))
   })
-  const burst = await withReplicas(
-    { contender, url, name: 'burst' },
-    async ({ register, delaysOf, cpuMs }) => {
-      register(size.jobs, dailyIn(burstInMs))
-      // The tick is rounded down to a second.
-      await sleep(burstInMs - 1100)
-      const beforeMs = await cpuMs()
-      const delays = distribution(await delaysOf(size.jobs))
-      await sleep(SETTLE_MS)
-      return { ...delays, cpuMs: (await cpuMs()) - beforeMs }
-    },
-  )
+  const bursts = await measureBursts(contender, url, burstInMs)
   const busiest = await withReplicas(
     { contender, url, name: 'shared' },
     async ({ register, delaysOf, runs }) => {
@@ -94,23 +103,22 @@ async function measureStarts(contender, url, burstInMs, size) {
       return distribution(busiestOf(runs).slice(WARM_UP_TICKS, -1))
     },
   )
+  const describe = ({ p50, max, cpuMs }) => `${duration(p50)}, last ${duration(max)}, CPU ${duration(cpuMs)}`
   return {
-    'delay after the tick': contender,
-    'one job, median': duration(single.p50),
-    'one job, slowest': duration(single.max),
-    [`${integer(size.jobs)} jobs, median`]: duration(burst.p50),
-    [`${integer(size.jobs)} jobs, last`]: duration(burst.max),
-    [`${integer(size.jobs)} jobs, CPU`]: duration(burst.cpuMs),
+    'median delay': contender,
+    'one job': `${duration(single.p50)}, slowest ${duration(single.max)}`,
+    [`${integer(size.jobs)} jobs, first tick`]: describe(bursts[0]),
+    [`${integer(size.jobs)} jobs, tick ${size.bursts}`]: describe(bursts.at(-1)),
     [`busiest replica's share of ${SHARED_JOBS}`]: `${busiest.p50}, at most ${busiest.max}`,
   }
 }
 
 /** Counts the requests that three replicas send through a proxy while none of their jobs is due. */
-async function measureIdle(server, jobs, idleMs) {
+async function measureIdle(server, jobs) {
   const proxy = await startCountingProxy(server)
   const { url } = proxy
   return withReplicas({ contender: 'createJobs', url, name: `idle-${jobs}` }, async ({ register }) => {
-    register(jobs, dailyIn(12 * 3_600_000))
+    register(jobs, `0 ${(new Date().getHours() + 12) % 24} * * *`)
     const since = now()
     do {
       proxy.requests = 0
@@ -118,28 +126,26 @@ async function measureIdle(server, jobs, idleMs) {
     } while (proxy.requests > QUIET_REQUESTS)
     const registeringMs = now() - since
     proxy.requests = 0
-    await sleep(idleMs)
-    const row = { 'idle jobs': integer(jobs), [`requests sent in ${idleMs / 1000} s`]: proxy.requests }
+    await sleep(size.idleMs)
+    const perMinute = integer((proxy.requests * 60_000) / size.idleMs)
+    const row = { 'idle jobs': integer(jobs), 'requests a minute, just after the start': perMinute }
     return { row, registeringMs }
   })
 }
 
-async function measureOn(server, size) {
+async function measureOn(server) {
   const client = new pg.Client(server.url)
   await client.connect()
   await client.query('CREATE TABLE ticks (job text, tick bigint, PRIMARY KEY (job, tick))')
   await client.end()
   progress('idle traffic')
-  const [one, many] = await Promise.all([1, size.jobs].map((jobs) => measureIdle(server, jobs, size.idleMs)))
+  const [one, many] = await Promise.all([1, size.jobs].map((jobs) => measureIdle(server, jobs)))
   // The burst is due when its jobs have been registered.
   const burstInMs = { createJobs: many.registeringMs + 1000, 'one INSERT': 2000 }
   const starts = []
   for (const [contender, ms] of Object.entries(burstInMs))
-    starts.push(await attempt(contender, () => measureStarts(contender, server.url, ms, size)))
+    starts.push(await attempt(contender, () => measureStarts(contender, server.url, ms)))
   return [table(starts), table([one.row, many.row])]
 }
 
-export async function measureBursts({ quick, stores }) {
-  if (!stores.includes('postgres')) return []
-  return withServer('postgres', (server) => measureOn(server, quick ? SIZES.quick : SIZES.full))
-}
+section.publish(...(await withServer('postgres', measureOn)))
