@@ -10,6 +10,10 @@ const absent = serverNames.filter((name) => !required.includes(name) && findServ
 // Node.js 20 reads these certificates at each start, which triples its time. Tests use loopback only.
 delete process.env['NODE_EXTRA_CA_CERTS']
 
+/** `npm test` prints only its progress and failures. Run a file with `npx vitest` to see the warnings that it causes. */
+const isQuiet = process.env['npm_lifecycle_event'] === 'test'
+const hiddenWarnings = isQuiet ? ['MandateWarning', 'Warning'] : []
+
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
 const long = ['{src,simulator,test}/**/*.long.test.ts']
 
@@ -35,10 +39,13 @@ export default defineConfig({
     hookTimeout: 180_000,
     sequence: { sequencer: SlowFirst },
     // The simulated clusters make much short-lived garbage.
-    execArgv: ['--max-semi-space-size=64'],
+    execArgv: ['--max-semi-space-size=64', ...hiddenWarnings.map((type) => `--disable-warning=${type}`)],
     expect: { poll: { timeout: 30_000 } },
     teardownTimeout: 10_000,
-    reporters: ['default', ['./scripts/summary-reporter.mjs', { absent }]],
+    reporters: [
+      isQuiet ? 'minimal' : 'default',
+      ['./scripts/summary-reporter.mjs', { absent, showsDots: isQuiet }],
+    ],
     // Code that runs in a child process or a worker thread is not counted.
     coverage: {
       include: ['src/**/*.ts'],

@@ -67,10 +67,20 @@ export default class SummaryReporter {
   /** @type {readonly FileResult[]} */
   #files = []
   #absent
+  #showsDots
 
-  /** @param {{ absent?: readonly string[] }} options the servers whose tests were left out */
-  constructor({ absent = [] } = {}) {
+  /**
+   * @param {object} options
+   * @param {readonly string[]} [options.absent] the servers whose tests were left out
+   * @param {boolean} [options.showsDots] prints a dot for each file that has finished
+   */
+  constructor({ absent = [], showsDots = false } = {}) {
     this.#absent = absent
+    this.#showsDots = showsDots
+  }
+
+  onTestModuleEnd() {
+    if (this.#showsDots) process.stdout.write('.')
   }
 
   onInit({ projects }) {

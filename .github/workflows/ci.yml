@@ -18,11 +18,15 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [quick, source, simulated, package]
+        step: [quick, platform, source, simulated, package]
         node: ['20']
         include:
           - { step: quick, node: '22' }
-          - { step: quick, node: '24' }
+          - { step: quick, node: '24', zone: Asia/Kolkata } # Its offset from UTC is not a whole hour.
+          - { step: platform, node: '22' }
+          - { step: platform, node: '24' }
+    env:
+      TZ: ${{ matrix.zone || 'UTC' }}
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/check
@@ -59,6 +63,7 @@ jobs:
           node-version: '22'
       - run: npm ci
       - run: npm test
+      - run: npm run check -- platform
       - run: node scripts/smoke.mjs
       - run: npm start # Without a terminal, the demo follows a script and checks its guarantees.
 

@@ -28,6 +28,15 @@ const SLOW = [
   /^test\/servers\/mongodb\/(router|standalone)-conformance\./,
 ]
 
+/** Long tests of sockets, files and signals, which also run on macOS and on each version of Node.js. */
+const PLATFORM = [
+  'src/backends/local/portable.long.test.ts',
+  'src/cluster/log/lock-folder.long.test.ts',
+  'src/cluster/log/log-storage.long.test.ts',
+  'src/cluster/tcp/tcp-transport.long.test.ts',
+  'test/cli/run-contract.long.test.ts',
+]
+
 /** The servers of each store. The tests of a server are in the folder of its name in test/servers/. */
 const STORES = {
   postgres: { servers: ['postgres', 'pgbouncer'], packages: ['postgresql'] },
@@ -59,7 +68,8 @@ const longFiles = testFiles.filter((path) => path.endsWith('.long.test.ts'))
 const isSlow = (path) => SLOW.some((pattern) => pattern.test(path))
 const serverOf = (path) => /^test\/servers\/([^/]+)\//.exec(path)?.[1]
 const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\//.test(path)
-const longTests = (belongs) => () => longFiles.filter((path) => !isSlow(path) && belongs(path))
+const longTests = (belongs) => () =>
+  longFiles.filter((path) => !isSlow(path) && !PLATFORM.includes(path) && belongs(path))
 /** Files with a test whose name ends in, for example, `(needs root)`. */
 const testsThatNeed = (what) => () =>
   testFiles.filter((path) => readFileSync(join(root, path), 'utf8').includes(` (needs ${what})'`))
@@ -74,6 +84,7 @@ const firstSeed = String(Math.floor(Math.random() * 1e9))
 export const pushSteps = [
   { name: 'quick', commands: [['npm', 'test']], packages: ['openssl'] },
   { name: 'source', commands: [node('scripts/verify.mjs', 'source')], isIdle: true },
+  { name: 'platform', tests: () => PLATFORM, packages: ['openssl'] },
   { name: 'simulated', tests: longTests(isSimulated) },
   {
     name: 'processes',

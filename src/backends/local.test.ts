@@ -1,6 +1,6 @@
 /**
  * These tests use the Linux kernel and virtual time. Several backends in one process compete just as separate
- * processes do. `local/portable.test.ts` tests what other systems use.
+ * processes do. `local/portable.long.test.ts` tests what other systems use.
  */
 import {
   chmodSync,
