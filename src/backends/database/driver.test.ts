@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { ModelProcess } from '../../../test/support/database/model-process.ts'
-import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
 import { allowManyListeners } from '../../waiting/call-signal.ts'
+import type { View } from './election-table.ts'
 import { isElection } from './row-names.ts'
 
 const signal = allowManyListeners(new AbortController().signal)
@@ -147,6 +148,47 @@ describe('a release', () => {
     expect((await within(12 * LEASE_MS, start('b').election('job').campaign())).token).toBeGreaterThan(
       first.token,
     )
+  })
+
+  it('is repeated by the next campaign of its process if the server has lost it', async () => {
+    const { clock, server, within, lead, a } = await twoProcesses()
+    const first = await lead(a)
+    await clock.advanceAsync(100)
+    await within(50, first.resign())
+    server.promote(20)
+    expect((await within(2 * LEASE_MS, a.election('job').campaign())).token).toBeGreaterThan(first.token)
+  })
+
+  it('that the server has lost does not let a bid lead with the old token', async () => {
+    const { clock, server, within, lead, a, b } = await twoProcesses()
+    const first = await lead(a)
+    await clock.advanceAsync(100)
+    const backupMs = clock.trueMs() - 10
+    await within(50, first.resign())
+    const second = await lead(b)
+    const third = a.election('job').campaign()
+    await clock.advanceAsync(150)
+    void second.resign()
+    await within(50, a.next('sync', { requestMs: 20 }))
+    b.cut()
+    server.promote(clock.trueMs() - backupMs)
+    expect((await within(5 * LEASE_MS, third)).token).toBeGreaterThan(second.token)
+  })
+
+  it('makes a late bid fail although the row was read between the bid and the cancellation', async () => {
+    const { clock, within, a, b } = await twoProcesses()
+    const stop = new AbortController()
+    const lateBid = a.next('sync', { requestMs: 0.9 * LEASE_MS }, { skip: 1 })
+    const cancelled = a.election('job').campaign({ signal: stop.signal })
+    await within(50, lateBid)
+    a.answered = (operation, answer) => {
+      // A renewal would read both of its elections.
+      const read = operation === 'sync' ? (answer as View).rows.filter(({ name }) => isElection(name)) : []
+      if (read.length === 1 && read[0]?.name === 'job') clock.setTimer(0, () => stop.abort())
+    }
+    await expect(within(LEASE_MS, cancelled)).rejects.toMatchObject({ code: 'CANCELLED' })
+    await clock.advanceAsync(LEASE_MS)
+    expect((await within(50, b.election('job').campaign())).isValid()).toBe(true)
   })
 
   it('frees the win of a cancelled campaign whose bid arrives late', async () => {

@@ -1,6 +1,6 @@
 /** One scenario for each rule that prevents two leaders after the store has lost data. */
 import { describe, expect, it } from 'vitest'
-import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
 import { simulate } from '../../../test/support/database/simulation.ts'
 import { HISTORY_NOTE } from './row-names.ts'
 
@@ -63,18 +63,8 @@ describe('a new process', () => {
 })
 
 describe('a running process', () => {
-  /** Starts two processes that each have a session and have had no doubt for several leases. */
-  async function twoProcesses(hasIdentity: boolean) {
-    const stage = scene({ hasIdentity })
-    const [a, b] = [stage.start('a'), stage.start('b')]
-    await stage.lead(b, 'other')
-    await stage.lead(a, 'third')
-    await stage.clock.advanceAsync(3 * LEASE_MS)
-    return { ...stage, a, b }
-  }
-
   it('notices a restore by its own row, and warns newcomers', async () => {
-    const { clock, server, start, lead, a, b } = await twoProcesses(true)
+    const { clock, server, start, lead, a, b } = await twoProcesses()
     const forgotten = [await lead(a), await lead(a, 'second')]
     a.cut()
     server.restore(LEASE_MS / 2)
@@ -86,8 +76,54 @@ describe('a running process', () => {
     expect(forgotten.map((each) => each.isValid())).toEqual([false, false])
   })
 
+  it('notices a restore when its first request afterwards is a renewal', async () => {
+    const { clock, server, within, lead, a, b } = await twoProcesses()
+    const forgotten = await lead(a)
+    a.cut()
+    server.restore(LEASE_MS / 2)
+    await within(LEASE_MS / 2, b.next('sync'))
+    await clock.advanceAsync(10)
+    await lead(b)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
+  it('does not take a renewal whose answer was lost for a loss of data', async () => {
+    const { clock, within, a } = await twoProcesses()
+    await within(LEASE_MS / 2, a.next('sync', { losesReply: true }))
+    await clock.advanceAsync(LEASE_MS / 2)
+    expect((await within(50, a.election('job').campaign())).isValid()).toBe(true)
+  })
+
+  it('waits for a long lease whose session a failover has lost', async () => {
+    const { clock, server, start, lead, b } = await twoProcesses()
+    const slow = start('slow', 5 * LEASE_MS)
+    const forgotten = await lead(slow)
+    await clock.advanceAsync(400)
+    slow.cut()
+    server.promote(600)
+    await lead(b)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
+  it('heeds a warning from another node of the cluster, and does not overwrite it', async () => {
+    const { clock, server, start, within, lead, a, b } = await twoProcesses()
+    const elsewhere = start('elsewhere')
+    elsewhere.node = 'second'
+    await lead(elsewhere, 'fourth')
+    await lead(elsewhere, 'fifth')
+    await clock.advanceAsync(LEASE_MS)
+    const forgotten = await lead(a)
+    a.cut()
+    for (const name of ['job', 'fourth']) server.rows.delete(name)
+    b.requests.length = 0
+    await within(0.8 * LEASE_MS, elsewhere.next('swap'))
+    await lead(b)
+    expect(forgotten.isValid()).toBe(false)
+    expect(b.requests).not.toContain('swap')
+  })
+
   it('doubts a server without an identity after a gap, although its own row is intact', async () => {
-    const { clock, server, lead, a, b } = await twoProcesses(false)
+    const { clock, server, lead, a, b } = await twoProcesses({ hasIdentity: false })
     b.cut()
     await clock.advanceAsync(250)
     const forgotten = await lead(a)
@@ -99,7 +135,7 @@ describe('a running process', () => {
   })
 
   it('doubts a former primary, whose old note matches its identity', async () => {
-    const { clock, server, lead, a, b } = await twoProcesses(true)
+    const { clock, server, lead, a, b } = await twoProcesses()
     const note = server.rows.get(HISTORY_NOTE)!
     server.promote(0)
     await clock.advanceAsync(3 * LEASE_MS)
@@ -113,7 +149,7 @@ describe('a running process', () => {
   })
 
   it('waits for a leader whose row was deleted', async () => {
-    const { clock, server, within, lead, a, b } = await twoProcesses(true)
+    const { clock, server, within, lead, a, b } = await twoProcesses()
     const forgotten = await lead(a)
     const next = b.election('job').campaign()
     await clock.advanceAsync(700)
@@ -123,8 +159,23 @@ describe('a running process', () => {
     expect(forgotten.isValid()).toBe(false)
   })
 
+  it('counts that wait from its warning, because the leader may renew until it reads the warning', async () => {
+    const { clock, server, start, within, leadMany } = scene({ hasNotices: false })
+    const [a, b] = [start('a'), start('b')]
+    // Each renewal rereads 50 elections, so the leader is slow to miss the last of these.
+    const forgotten = (await leadMany(a, 200)).at(-1)!
+    const next = b.election(forgotten.electionName).campaign()
+    await clock.advanceAsync(200)
+    server.rows.delete(forgotten.electionName)
+    await within(LEASE_MS, b.next('swap', { requestMs: 380 }))
+    await clock.advanceAsync(370)
+    a.cut()
+    await within(5 * LEASE_MS, next)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
   it.each([600, 60_000])("ends no lease early when the server's clock jumps by %i ms", async (ms) => {
-    const { clock, lead, a, b } = await twoProcesses(true)
+    const { clock, lead, a, b } = await twoProcesses()
     const first = await lead(a)
     a.cut()
     clock.stepWall(ms)
@@ -133,7 +184,7 @@ describe('a running process', () => {
   })
 
   it("replaces a dead leader with a greater token when the server's clock is set back", async () => {
-    const { clock, lead, a, b } = await twoProcesses(true)
+    const { clock, lead, a, b } = await twoProcesses()
     const first = await lead(a)
     a.cut()
     clock.stepWall(-3_600_000)
@@ -142,7 +193,7 @@ describe('a running process', () => {
   })
 
   it('eventually leads even though it has constant doubts', async () => {
-    const { lead, b } = await twoProcesses(false)
+    const { lead, b } = await twoProcesses({ hasIdentity: false })
     b.fate = () => ({ replyMs: 110 })
     expect((await lead(b)).isValid()).toBe(true)
   })
@@ -231,13 +282,32 @@ describe('a leader', () => {
     expect(await within(LEASE_MS / 2, leadership.lost)).toBe('revoked')
   })
 
-  it('checks all its elections after a failover, and keeps those that the new server knows', async () => {
-    const { clock, server, start, within } = scene()
+  it('stops when its row has gone back to an earlier win of its own', async () => {
+    const { clock, server, within, lead, a } = await twoProcesses()
+    const first = await lead(a)
+    await clock.advanceAsync(10)
+    const backupMs = clock.trueMs() - 1
+    await within(50, first.resign())
+    const second = await lead(a)
+    server.promote(clock.trueMs() - backupMs)
+    expect(server.read('job').token).toBe(first.token)
+    expect(await within(LEASE_MS / 2, second.lost)).toBe('revoked')
+  })
+
+  it('survives a failover although the first check of its elections fails', async () => {
+    const { clock, server, start, within, lead } = scene()
     const a = start('a')
-    const all = await within(
-      100,
-      Promise.all(Array.from({ length: 200 }, (_, n) => a.election(`job-${n}`).campaign())),
-    )
+    const leadership = await lead(a)
+    server.promote(0)
+    const failedCheck = a.next('swap').then(() => a.next('sync', { losesReply: true }))
+    await within(LEASE_MS, failedCheck)
+    await clock.advanceAsync(2 * LEASE_MS)
+    expect(leadership.isValid()).toBe(true)
+  })
+
+  it('checks all its elections after a failover, and keeps those that the new server knows', async () => {
+    const { clock, server, start, leadMany } = scene()
+    const all = await leadMany(start('a'), 200)
     server.promote(0)
     server.rows.delete('job-199')
     await clock.advanceAsync(LEASE_MS / 2)

@@ -34,6 +34,8 @@ export class ModelProcess {
   fate: (operation: keyof ElectionTable) => Fate = () => ({})
   /** Called with each answer that arrives, and the true time at which the server gave it. */
   answered: (operation: keyof ElectionTable, answer: unknown, atMs: number) => void = () => undefined
+  /** The node that this process uses in a cluster such as Galera, whose nodes share their data but not their identity. */
+  node = ''
   readonly #server: ModelServer
   #notices: Notices | undefined
   #isCut = false
@@ -63,6 +65,24 @@ export class ModelProcess {
     })
   }
 
+  /**
+   * Gives `fate` to one request: the next of this operation, after `skip` others. Renewals, bids and reads are all
+   * `sync`, and a history note is a `swap`. Resolves when that request is sent. Use `then` to act at that very moment,
+   * because `within()` may let up to 5 ms more pass.
+   */
+  next(operation: keyof ElectionTable, fate: Fate = {}, { skip = 0 } = {}): Promise<void> {
+    const usual = this.fate
+    let seen = 0
+    return new Promise((resolve) => {
+      this.fate = (sent) => {
+        const given = usual(sent)
+        if (sent !== operation || seen++ !== skip) return given
+        resolve()
+        return { ...given, ...fate }
+      }
+    })
+  }
+
   cut(): void {
     this.#isCut = true
   }
@@ -89,6 +109,7 @@ export class ModelProcess {
       const { requestMs = 1, replyMs = 1, losesReply = false, aheadMs = 0 } = this.fate(operation)
       this.#server.clock.setTimer(requestMs, () => {
         this.#server.routerAheadMs = aheadMs
+        this.#server.node = this.node
         const answer = apply()
         const atMs = this.clock.trueMs()
         this.#arrive(replyMs, () => {

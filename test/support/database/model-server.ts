@@ -30,6 +30,8 @@ export class ModelServer {
   hasExisted = false
   /** How far the router of the current request is ahead. */
   routerAheadMs = 0
+  /** The node of a cluster that the current request has reached. */
+  node = ''
   #generation = 1
   #term = 1
   readonly #undo: { readonly atMs: number; readonly run: () => void }[] = []
@@ -50,7 +52,7 @@ export class ModelServer {
   }
 
   get identity(): string | null {
-    return this.hasIdentity ? `server-${this.#generation}` : null
+    return this.hasIdentity ? `server-${this.#generation}${this.node}` : null
   }
 
   /** Undefined deletes the entry. */

@@ -23,6 +23,22 @@ export function scene(kind: ServerKind = {}) {
   }
   const lead = (process: ModelProcess, name = 'job'): Promise<Leadership> =>
     within(10 * LEASE_MS, process.election(name).campaign())
+  /** Wins the elections `job-0`, `job-1` and so on. */
+  const leadMany = (process: ModelProcess, count: number): Promise<Leadership[]> =>
+    within(
+      10 * LEASE_MS,
+      Promise.all(Array.from({ length: count }, (_, index) => process.election(`job-${index}`).campaign())),
+    )
 
-  return { clock, server, start, within, lead }
+  return { clock, server, start, within, lead, leadMany }
+}
+
+/** A scene with two processes that have had no doubt for several leases. `a` leads `third`, and `b` leads `other`. */
+export async function twoProcesses(kind: ServerKind = {}) {
+  const stage = scene(kind)
+  const [a, b] = [stage.start('a'), stage.start('b')]
+  await stage.lead(b, 'other')
+  await stage.lead(a, 'third')
+  await stage.clock.advanceAsync(3 * LEASE_MS)
+  return { ...stage, a, b }
 }
