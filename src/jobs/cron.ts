@@ -1,4 +1,4 @@
-/** Asks for the ticks of a `jobs.cron()` job: each one as it falls due, and whatever was outstanding at the start. */
+/** Asks for the ticks of a `cron()` or `every()` job: each one as it falls due, and whatever was outstanding at the start. */
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { JobWork } from './attempt.ts'

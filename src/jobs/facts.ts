@@ -13,7 +13,7 @@ export interface Facts {
   /** After a read, this is the time at which it was sent. */
   readonly nowMs: number
   readonly settings: JobSettings
-  /** Only a job of `cron()` has one. It also has work of its own, so it can run a trigger or anybody's retry. */
+  /** A job of `cron()` or `every()` has one, and work of its own, so it can run a trigger or anybody's retry. */
   readonly timetable: Timetable | undefined
   /** The candidate id of this replica. */
   readonly replica: string

@@ -20,6 +20,13 @@ export interface Jobs {
    */
   readonly cron: (job: string, expression: string, work: JobWork, options?: CronOptions) => void
   /**
+   * Like `cron()`, with a fixed interval of at least 1000 ms. The ticks are the multiples of `intervalMs` since 1970, so
+   * all replicas agree on them and a deploy does not postpone them. A job without a record runs at once, on one replica,
+   * so its first gap may be shorter. A changed interval starts with its next tick.
+   * @throws INVALID_OPTIONS for a bad interval, or a job that is already registered; INVALID_NAME, CLOSED
+   */
+  readonly every: (job: string, intervalMs: number, work: JobWork, options?: JobOptions) => void
+  /**
    * Asks for one tick on behalf of another scheduler. `tick` is the planned time, as a date or in ms since 1970, and must
    * be the same on all replicas. Resolves with the value of `work`, or with undefined if the tick did not run here
    * or another replica has taken over its retry. A job keeps the options of its first call.
@@ -33,7 +40,7 @@ export interface Jobs {
     options?: JobOptions,
   ) => Promise<T | undefined>
   /**
-   * Asks for one run of a `cron()` job now, on any replica that has it, even if the job is paused. The run gets its
+   * Asks for one run of a `cron()` or `every()` job now, on any replica that has it, even if the job is paused. The run gets its
    * `retries`, and does not change the next tick. Resolves when the request is stored, so use `last()` for the outcome.
    * @throws INVALID_OPTIONS for an unknown job; BACKEND_UNAVAILABLE, TIMEOUT, UNAUTHORIZED, FORBIDDEN, LIMIT_EXCEEDED, CLOSED
    */
@@ -53,7 +60,7 @@ export interface Jobs {
    */
   readonly cancel: (job: string) => Promise<void>
   /**
-   * Stops offering a job on this replica, so that `cron()` may use its name again. A run that is under way continues,
+   * Stops offering a job on this replica, so that its name can be scheduled again. A run that is under way continues,
    * and only `close()` waits for it. Does nothing for a job that this replica does not have.
    * @throws INVALID_OPTIONS
    */

@@ -21,7 +21,14 @@ import { jobElection, listElection } from './names.ts'
 import { NodeCronCoordinator } from './node-cron.ts'
 import { OldSchedule } from './old-schedule.ts'
 import { JobOperator } from './operator.ts'
-import { check, checkDuration, checkedBackend, checkedTick, checkJobName } from './options.ts'
+import {
+  check,
+  checkDuration,
+  checkedBackend,
+  checkedInterval,
+  checkedTick,
+  checkJobName,
+} from './options.ts'
 import { defaultSettings, JOB_OPTIONS, jobSettings } from './options.ts'
 import type { JobOptions, JobSettings, JobsOptions } from './options.ts'
 import { readJob, readJobs, readPauses } from './read-jobs.ts'
@@ -31,7 +38,7 @@ import { stayConnected } from './stay-connected.ts'
 import { StoredControls } from './stored-controls.ts'
 import { StoredRecord } from './stored-record.ts'
 import type { TickPlan } from './tick-call.ts'
-import { Timetable } from './timetable.ts'
+import { intervalTimetable, Timetable } from './timetable.ts'
 import { Waves } from './waves.ts'
 
 /**
@@ -47,6 +54,8 @@ class ReplicaJobs implements Jobs {
   readonly #settings: ElectionSettings
   readonly #defaults: JobSettings
   readonly #timezone: string | undefined
+  /** As given to `createJobs()`, because its default depends on the job. */
+  readonly #catchUpMs: number | undefined
   readonly #drainMs: number
   readonly #shared: SharedParts
   readonly #operator: JobOperator
@@ -74,6 +83,7 @@ class ReplicaJobs implements Jobs {
     checkTimezone(timezone)
     this.#drainMs = drainMs
     this.#timezone = timezone
+    this.#catchUpMs = catchUpMs
     this.#options = { ...rest, logger: false }
     this.#settings = electionSettings(rest)
     const { name, leaseMs } = this.#settings
@@ -95,19 +105,17 @@ class ReplicaJobs implements Jobs {
 
   readonly cron: Jobs['cron'] = (name, expression, work, options = {}) => {
     checkKeys(options, [...JOB_OPTIONS, 'timezone'], '')
-    const bound = boundWork(work)
     const nowMs = this.#nowMs
     const next = this.#expressions.parse(expression, options.timezone ?? this.#timezone, nowMs)
-    this.#context.runInAsyncScope(() => {
-      const job = this.#job(name, options)
-      check(
-        !job.isCron,
-        'job',
-        name,
-        'a name that no other call of cron() has, so unschedule() that job first',
-      )
-      new CronTicks(job, new Timetable(next, nowMs), bound).start()
-    })
+    this.#schedule(name, new Timetable(next, nowMs), boundWork(work), options)
+  }
+
+  readonly every: Jobs['every'] = (name, interval, work, options = {}) => {
+    checkKeys(options, JOB_OPTIONS, '')
+    const intervalMs = checkedInterval(interval)
+    const { catchUpMs = this.#catchUpMs ?? Math.max(this.#defaults.catchUpMs, intervalMs) } = options
+    const timetable = intervalTimetable(intervalMs, this.#nowMs)
+    this.#schedule(name, timetable, boundWork(work), { ...options, catchUpMs })
   }
 
   readonly run = async <T>(job: string, tick: Date | number, work: JobWork<T>, options: JobOptions = {}) => {
@@ -226,6 +234,15 @@ class ReplicaJobs implements Jobs {
   async #operate(action: 'trigger' | 'pause' | 'resume' | 'cancel' | 'forget', job: string): Promise<void> {
     this.#closed.signal.throwIfAborted()
     await this.#context.runInAsyncScope(() => this.#operator[action](job))
+  }
+
+  #schedule(name: string, timetable: Timetable, work: JobWork, options: JobOptions): void {
+    this.#context.runInAsyncScope(() => {
+      const job = this.#job(name, options)
+      const expected = 'a name that no other call of cron() or every() has, so unschedule() that job first'
+      check(!job.isCron, 'job', name, expected)
+      new CronTicks(job, timetable, work).start()
+    })
   }
 
   #ask(

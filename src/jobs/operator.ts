@@ -39,7 +39,7 @@ export class JobOperator {
     let id = 0
     await this.#request(job, (record) => {
       const hasWork = record.nextTick !== null || this.#parts.offers(job) === 'cron'
-      check(hasWork, 'job', job, 'a job of cron(), because run() leaves no work to trigger')
+      check(hasWork, 'job', job, 'a job of cron() or every(), because run() leaves no work to trigger')
       return (controls) => {
         const changed = withTrigger(controls, job, this.#minId(record))
         id = changed.lastId

@@ -16,8 +16,8 @@ export interface JobOptions {
   readonly onInterrupted?: 'skip' | 'repeat' | undefined
   /**
    * How late a tick may begin, in ms, from 1000 to Infinity. After that it is reported as JOB_MISSED. It counts from the
-   * tick for `cron()`, and from the call for `run()`.
-   * @default 3600000 (one hour)
+   * tick for `cron()` and `every()`, and from the call for `run()`.
+   * @default 3600000 (one hour), or the interval of `every()` if that is longer
    */
   readonly catchUpMs?: number | undefined
   /**
@@ -66,6 +66,7 @@ export const JOB_OPTIONS = ['onInterrupted', 'catchUpMs', 'leaseMs', 'retries', 
 /** Longer than a deploy or a database failover, yet short enough to keep a nightly job out of the working day. */
 const CATCH_UP_MS = 3_600_000
 const CATCH_UP_MIN_MS = 1000
+const INTERVAL_MIN_MS = 1000
 /** Ticks only move forward, so one in a wrong unit would block its job for good. */
 const AHEAD_MAX_MS = 86_400_000
 
@@ -104,6 +105,12 @@ export function checkedTick(tick: unknown, nowMs: number): number {
   const tickMs: unknown = typeof tick === 'object' ? tick?.valueOf() : tick
   if (isTime(tickMs) && tickMs <= nowMs + AHEAD_MAX_MS) return tickMs
   throw invalidOption('tick', tick, 'a Date or ms since 1970, at most a day ahead')
+}
+
+/** Returns whole ms, because an interval such as `1.1 * 3_600_000` is not quite that. @throws INVALID_OPTIONS */
+export function checkedInterval(intervalMs: unknown): number {
+  if (isTime(intervalMs) && intervalMs >= INTERVAL_MIN_MS) return Math.round(intervalMs)
+  throw invalidOption('intervalMs', intervalMs, `a finite number of ms, at least ${INTERVAL_MIN_MS}`)
 }
 
 /** A job's name follows the rules for ids: up to 253 bytes, without control characters. @throws INVALID_OPTIONS */

@@ -40,7 +40,7 @@ export interface JobRecord {
   readonly lastSuccessAt: number | null
   /** The latest tick that began before this run. */
   readonly previousTick: number | null
-  /** Null unless the job was registered with `jobs.cron()`. */
+  /** Null unless the job was registered with `jobs.cron()` or `jobs.every()`. */
   readonly nextTick: number | null
   /**
    * How often each outcome has occurred since the record was created. One outage adds at most about 100 missed ticks. A

@@ -44,6 +44,7 @@ export function mayRepeat(run: StoredRun): boolean {
 
 /** The deadline applies only to the first attempt, because a run may fail or be interrupted long after it. */
 export function isLate(facts: Facts, { tick, deadline }: Pick<AskedTick, 'tick' | 'deadline'>): boolean {
+  if (facts.timetable?.isOpening(tick, facts.record) === true) return false
   const state = runState(facts, { kind: 'tick', tick })
   return (
     facts.nowMs >= deadline && (state === 'new' || (state === 'false-start' && facts.record.attempt === 1))

@@ -8,12 +8,13 @@ const KEPT_MAX = 1000
 const SKEW_MAX_MS = 3_600_000
 
 /** Whether the job was paused at any time at which `tick` could have begun. */
-export function isPaused({ controls, timetable, settings }: Facts, tick: number): boolean {
+export function isPaused({ record, controls, timetable, settings }: Facts, tick: number): boolean {
   if (controls.length === 0) return false
   // `run()` may ask for a tick at any time after it.
   if (timetable === undefined)
     return activePause(controls) !== undefined || wasPaused(controls, tick, tick + 1)
-  return wasPaused(controls, tick, Math.min(tick + settings.catchUpMs, timetable.next(tick)))
+  const deadline = timetable.isOpening(tick, record) ? Infinity : tick + settings.catchUpMs
+  return wasPaused(controls, tick, Math.min(deadline, timetable.next(tick)))
 }
 
 /** This replica will not begin `tick`. Another one may have, so the verdict waits for a fresh record. */
@@ -27,12 +28,13 @@ export function giveUp(draft: Draft, tick: number, why: MissReason): Draft {
 
 /** Counts `tick` as paused or missed, but only if the record shows that nobody has begun it. */
 export function skip(draft: Draft, tick: number, reason: MissReason): Draft {
-  const { record, pending, nowMs } = draft
+  const { record, pending, timetable, nowMs } = draft
   const isBlocked = (record.tick ?? tick) > Math.max(tick, nowMs + SKEW_MAX_MS)
   // The record says nothing about the ticks before `previousTick`.
   const wasSkipped = !hasBegun(tick, record) && tick > (record.previousTick ?? -Infinity)
   if (!isBlocked && !wasSkipped) return draft
   const as = tick === record.pausedTick || isPaused(draft, tick) ? 'paused' : 'missed'
+  if (as === 'missed' && !isBlocked && timetable?.isOpening(tick, record) === true) return draft
   const skipped = [...pending.skipped, { tick, as } as const].slice(-KEPT_MAX)
   const missed: Report[] =
     as === 'missed' ? [{ is: 'missed', ticks: [tick], reason: isBlocked ? 'future' : reason }] : []
@@ -49,7 +51,10 @@ export function enterSkipped(draft: Draft): Draft {
   )
   const outstanding = timetable?.outstandingBefore(waiting ?? Math.max(...verdicts.keys()), record) ?? []
   const absent = outstanding.filter((tick) => !verdicts.has(tick))
-  for (const tick of absent) verdicts.set(tick, isPaused(draft, tick) ? 'paused' : 'missed')
+  for (const tick of absent) {
+    if (isPaused(draft, tick)) verdicts.set(tick, 'paused')
+    else if (timetable?.isOpening(tick, record) !== true) verdicts.set(tick, 'missed')
+  }
   const isMissed = (tick: number): boolean => verdicts.get(tick) === 'missed'
   const ticks = [...verdicts.keys()].filter((tick) => tick < (waiting ?? Infinity)).toSorted((a, b) => a - b)
   const [missed, pausedTick] = [ticks.filter(isMissed), ticks.findLast((tick) => !isMissed(tick))]

@@ -1,5 +1,5 @@
 /** Works out from a job's times and its record which ticks are outstanding. */
-import { accountedTick, type StoredJob } from './stored-job.ts'
+import { accountedTick, isAfter, type StoredJob } from './stored-job.ts'
 
 /** Returns the first tick after a time, or Infinity if there is none. Ticks are at least a second apart. */
 export type NextTick = (afterMs: number) => number
@@ -9,14 +9,23 @@ export const SLEEP_MAX_MS = 30_000
 /** Counting every tick of a long outage would delay the run that ends it. */
 const COUNTED_MAX = 100
 
+/** The multiples of `intervalMs` since 1970. A job without a record starts with the latest of them. */
+export function intervalTimetable(intervalMs: number, nowMs: number): Timetable {
+  const next: NextTick = (afterMs) => (Math.floor(afterMs / intervalMs) + 1) * intervalMs
+  return new Timetable(next, nowMs, next(nowMs) - intervalMs)
+}
+
 export class Timetable {
   readonly next: NextTick
-  /** When this process registered the job. A job without a record has no ticks before that. */
+  /** When this process registered the job. */
   readonly #sinceMs: number
+  /** A job without a record runs this tick at once. Without it, such a job has no ticks before its registration. */
+  readonly #openingTick: number | undefined
 
-  constructor(next: NextTick, sinceMs: number) {
+  constructor(next: NextTick, sinceMs: number, openingTick?: number) {
     this.next = next
     this.#sinceMs = sinceMs
+    this.#openingTick = openingTick
   }
 
   get firstSinceRegistration(): number {
@@ -42,8 +51,15 @@ export class Timetable {
    */
   firstOutstanding(record: StoredJob): number {
     const accounted = accountedTick(record)
-    if (record.nextTick === null) return this.next(accounted ?? this.#sinceMs)
+    if (record.nextTick === null)
+      return accounted === null ? (this.#openingTick ?? this.firstSinceRegistration) : this.next(accounted)
     return this.next(Math.max(accounted ?? -Infinity, Math.min(record.nextTick - 1, this.#sinceMs)))
+  }
+
+  /** Whether the job runs at once, and has begun no tick before `tick`. Such a tick is neither late nor missed. */
+  isOpening(tick: number, record: StoredJob): boolean {
+    const hasBegunEarlier = record.previousTick !== null || (record.attempt > 0 && isAfter(tick, record))
+    return this.#openingTick !== undefined && !hasBegunEarlier
   }
 
   /** The outstanding ticks before `tick`. Of a very long series, it gives the first hundred and the last. */
