@@ -26,6 +26,15 @@ export interface Pause {
   readonly job: string
   readonly from: number
   readonly until?: number
+  /** When a replica found it lost. This changes the entry, which makes all replicas with the job look at its record. */
+  readonly restoredAt?: number
+}
+
+/** A resume that found no pause, which the store may have lost. 0.5.0 and earlier erase it when they change the controls. */
+export interface Resumption {
+  readonly type: 'resume'
+  readonly job: string
+  readonly at: number
 }
 
 /** Ends the triggered runs with a lower id, and the runs of ticks up to `tick`. */
@@ -55,7 +64,7 @@ export interface Forgetting {
   readonly nextTick: number | null
 }
 
-export type Control = Trigger | Pause | Cancellation | Dismissal | Forgetting
+export type Control = Trigger | Pause | Resumption | Cancellation | Dismissal | Forgetting
 
 /** The controls of one job, oldest first. */
 export type JobControls = readonly Control[]
@@ -151,7 +160,10 @@ export function withPause(controls: Controls, job: string, nowMs: number): Contr
 
 export function withResumption(controls: Controls, job: string, nowMs: number): Controls {
   const pause = activePause(controlsOf(controls, job))
-  return mapped(controls, (entry) => (entry === pause ? { ...pause, until: nowMs } : entry))
+  if (pause !== undefined)
+    return mapped(controls, (entry) => (entry === pause ? { ...pause, until: nowMs } : entry))
+  const others = controls.entries.filter((entry) => entry.job !== job || entry.type !== 'resume')
+  return { ...controls, entries: [...others, { type: 'resume', job, at: nowMs }] }
 }
 
 /** Also withdraws the job's triggers that no replica has taken. `tick` is the latest one that has begun. */
@@ -186,6 +198,7 @@ function mapped({ lastId, entries }: Controls, change: (entry: Control) => Contr
 /** Since when an entry has mattered only to replicas that have not seen it. */
 function spentAt(entry: Control): number | undefined {
   if (entry.type === 'pause') return entry.until
+  if (entry.type === 'resume') return entry.at
   // These may have to last for a year, so they give way only if the memo is full.
   if (entry.type === 'dismiss' || entry.type === 'forget') return Number.MAX_VALUE
   return entry.type === 'cancel' ? entry.id : undefined
@@ -194,7 +207,7 @@ function spentAt(entry: Control): number | undefined {
 function isControl(value: unknown): value is Control {
   const { type, job, id, from, until = 0, tick, nextTick } = fieldsOf(value)
   if (typeof job !== 'string') return false
-  if (type === 'dismiss') return isTime(fieldsOf(value)['at'])
+  if (type === 'dismiss' || type === 'resume') return isTime(fieldsOf(value)['at'])
   if (type === 'pause') return isTime(from) && isTime(until)
   if (type === 'forget') return isTime(id) && (nextTick === null || isTime(nextTick))
   return isTime(id) && (type === 'trigger' || (type === 'cancel' && (tick === null || isTime(tick))))

@@ -47,6 +47,7 @@ function factsOf(given: Given): Facts {
   const { asked: ticks = [], givenUp = [], skipped = [], falseStarts = [], ends = [] } = given
   return {
     record: timetable.withNextTick(record),
+    isRecordLost: given.isRecordLost ?? false,
     controls,
     pending: {
       asked: ticks,

@@ -46,6 +46,7 @@ export function decide(facts: Facts): Decision {
   const hasWork =
     begin !== undefined ||
     record !== facts.record ||
+    facts.isRecordLost ||
     pending.givenUp.length > 0 ||
     finishedTriggers(held).some((id) => pending.removed?.includes(id) !== true)
   return { ...decision, step: { is: hasWork ? 'campaign' : 'rest' } }

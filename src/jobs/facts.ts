@@ -7,6 +7,8 @@ import type { Timetable } from './timetable.ts'
 export interface Facts {
   /** The newest version that this replica has read or written. */
   readonly record: StoredJob
+  /** The store has lost the record, so the job is invisible until a replica writes it back. */
+  readonly isRecordLost: boolean
   readonly controls: JobControls
   readonly pending: Pending
   readonly view: View

@@ -96,7 +96,7 @@ export class Job {
   controlsChanged(): void {
     this.runner.stopCancelled()
     this.advance()
-    // Another replica may have begun a triggered run already.
+    // Another replica may have begun a triggered run already, or the store may have lost the record with a pause.
     if (this.#campaigning === undefined) void this.#look(() => this.parts.record.read(this.closing))
   }
 
@@ -140,6 +140,7 @@ export class Job {
     const known = { record: record.newest, controls: controls.of(job), pending: this.#pending }
     return {
       ...known,
+      isRecordLost: record.isLost,
       view,
       nowMs,
       settings,

@@ -203,6 +203,7 @@ class ReplicaJobs implements Jobs {
         // All candidates of an election need the same mode, and `mandate job` does not know that of the replicas.
         lock: (election) => this.#lock(election, 'time'),
         changed: (job) => this.#jobsNamed(job).forEach((each) => each.controlsChanged()),
+        hasJobs: () => this.#jobs.size > 0,
       }),
     }
   }

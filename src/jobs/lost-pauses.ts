@@ -1,5 +1,5 @@
 /** People pause a job because running it does harm, so a pause has to outlast a store that loses data. */
-import { KEPT_MS, type Control, type Controls, type Pause } from './controls.ts'
+import { controlsOf, KEPT_MS, type Control, type Controls, type Pause } from './controls.ts'
 import { MEMO_BYTES } from './memos.ts'
 
 /** A version of the controls, and when the store showed it. */
@@ -10,7 +10,7 @@ export interface Sighting {
 }
 
 /**
- * The active pauses of `before` that `now` shows neither as active nor as ended. Writers drop an ended pause after a
+ * The active pauses of `before` that `now` shows neither as active nor as resumed. Writers drop an ended pause after a
  * week, or sooner in a crowded memo, so in those cases its absence proves nothing.
  */
 export function lostPauses(before: Sighting, now: Sighting): readonly Pause[] {
@@ -19,7 +19,14 @@ export function lostPauses(before: Sighting, now: Sighting): readonly Pause[] {
   const found = pausesIn(now.controls)
   const isShown = ({ job, from }: Pause): boolean =>
     found.some((each) => each.job === job && (each.from === from || (each.until ?? Infinity) >= from))
-  return pausesIn(before.controls).filter((pause) => pause.until === undefined && !isShown(pause))
+  // A resumption that `before` has too is older than the pause, whatever the operators' clocks say.
+  const isResumed = ({ job, from }: Pause): boolean => {
+    const at = resumedAt(now.controls, job)
+    return at >= from && at !== resumedAt(before.controls, job)
+  }
+  return pausesIn(before.controls).filter(
+    (pause) => pause.until === undefined && !isShown(pause) && !isResumed(pause),
+  )
 }
 
 /** Puts a pause back in its place among the triggers, which decides whose retries it ends. */
@@ -28,6 +35,10 @@ export function withPauseRestored(controls: Controls, pause: Pause): Controls {
   const { entries } = controls
   const at = entries.findIndex(isLater)
   return { ...controls, entries: entries.toSpliced(at === -1 ? entries.length : at, 0, pause) }
+}
+
+function resumedAt(controls: Controls, job: string): number {
+  return controlsOf(controls, job).find((entry) => entry.type === 'resume')?.at ?? -Infinity
 }
 
 function pausesIn({ entries }: Controls): Pause[] {

@@ -1,6 +1,7 @@
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { NoAnswer, requestWithin } from '../waiting/within.ts'
+import { activePause, controlsOf } from './controls.ts'
 import { withCancellation, withPause, withResumption, withTrigger, type Controls } from './controls.ts'
 import { withDismissal, type FailedRun } from './dismissal.ts'
 import { withForgetting } from './forgetting.ts'
@@ -8,7 +9,7 @@ import type { JobList } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { jobElection } from './names.ts'
 import { check, checkJobName } from './options.ts'
-import { readStoredJob } from './read-jobs.ts'
+import { readPauses, readStoredJob } from './read-jobs.ts'
 import { isRefusal, type StoredControls } from './stored-controls.ts'
 import { emptyRecord, runIn, type StoredJob } from './stored-job.ts'
 
@@ -98,7 +99,11 @@ export class JobOperator {
     const { name, backend, controls } = this.#parts
     return this.#withinLimit(job, async (signal) => {
       const record = await readStoredJob(backend, jobElection(name, job), signal)
-      const isKnown = record !== undefined || this.#parts.offers(job) !== undefined
+      // A pause that was restored after a loss of data may belong to a job without a record.
+      const isKnown =
+        record !== undefined ||
+        this.#parts.offers(job) !== undefined ||
+        activePause(controlsOf(await readPauses(backend, name, signal), job)) !== undefined
       check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
       await controls.update(changeFor(record ?? emptyRecord(job)), signal)
     })

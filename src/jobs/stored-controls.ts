@@ -21,6 +21,8 @@ export interface ControlsHost {
   lock(election: string): Election
   /** Called when the controls of `job` have changed. */
   changed(job: string): void
+  /** A process without jobs restores no pause, because it may not have seen the resume. */
+  hasJobs(): boolean
 }
 
 /** Whether the store denies access to the controls, as it does with the permissions that 0.3.0 needed. */
@@ -72,7 +74,10 @@ export class StoredControls {
 
   /** Polls from now until `close()`. */
   follow(): void {
-    this.#polling ??= this.#poll()
+    if (this.#polling !== undefined) return
+    // What this process saw before it began to poll may be out of date, so it proves no loss.
+    this.#seen = { ...this.#seen, atMs: -Infinity }
+    this.#polling = this.#poll()
   }
 
   /** If so, `refresh()` shares a request that has been sent already. */
@@ -180,7 +185,9 @@ export class StoredControls {
   }
 
   #withLostPauses(found: Sighting): Sighting {
-    const lost = lostPauses(this.#seen, found)
+    const missing = this.#host.hasJobs() ? lostPauses(this.#seen, found) : []
+    const restoredAt = Math.floor(found.atMs)
+    const lost = missing.map((pause) => (this.#lost.includes(pause) ? pause : { ...pause, restoredAt }))
     for (const { job } of lost.filter((pause) => !this.#lost.includes(pause))) {
       const message = `the store has lost the pause of job '${job}', so this replica writes it back. If the job should run, resume it again with: ${jobCommand('resume', this.#name, job)}`
       this.#backend.env.report({ during: `reading the controls of job '${job}'`, error: new Error(message) })

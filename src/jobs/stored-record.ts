@@ -11,6 +11,8 @@ export class StoredRecord {
   #text: string | null = null
   /** Counts the calls of `open()` and `write()` that have completed. */
   #version = 0
+  #wasStored = false
+  #isMissing = false
 
   constructor(backend: MemoBackend, election: string, job: string) {
     this.#backend = backend
@@ -28,6 +30,11 @@ export class StoredRecord {
     return this.#text === null
   }
 
+  /** Whether the store has had the record, and the latest read found none. */
+  get isLost(): boolean {
+    return this.#wasStored && this.#isMissing
+  }
+
   remember(record: StoredJob | undefined): StoredJob {
     if (record !== undefined && !isNewer(this.#newest, record)) this.#newest = record
     return this.#newest
@@ -37,13 +44,16 @@ export class StoredRecord {
     const version = this.#version
     const text = await this.#backend.memo.read(this.#election, { signal })
     // A slow answer must not undo what this process has read or written under the election meanwhile.
-    return version === this.#version ? this.remember(parseRecord(text)) : this.#newest
+    if (version !== this.#version) return this.#newest
+    this.#noteStored(text)
+    return this.remember(parseRecord(text))
   }
 
   /** Reads the record in order to change it. Call it after winning the election. */
   async open(signal: AbortSignal): Promise<StoredJob> {
     this.#text = await this.#backend.memo.read(this.#election, { signal })
     this.#version++
+    this.#noteStored(this.#text)
     const record = parseRecord(this.#text)
     if (record === undefined && this.#text !== null) this.#reportDamage()
     return this.remember(record)
@@ -55,7 +65,13 @@ export class StoredRecord {
       await writeMemo(this.#backend, this.#election, { from: this.#text, to, token }, signal)
     this.#text = to
     this.#version++
+    this.#noteStored(to)
     this.remember(record)
+  }
+
+  #noteStored(text: string | null): void {
+    this.#isMissing = text === null
+    this.#wasStored ||= text !== null
   }
 
   #reportDamage(): void {

@@ -288,6 +288,66 @@ describe('a store that loses the controls', () => {
     expect(world.runs).toHaveLength(1)
   })
 
+  test.each(['a', 'other'])(
+    'shows the job again, and obeys a resume, if %s finds the loss first',
+    async (id) => {
+      const world = testWorld()
+      const [a, other] = [startNightly(world, 'a'), startFrequent(world, 'other')]
+      await world.settle(a.jobs.pause('report'), POLL_MS + 100)
+      const late = id === 'a' ? other : a
+      late.pause()
+      world.space.arbiter.memos.clear()
+      await world.pass(POLL_MS)
+      late.resume()
+      await world.pass(POLL_MS)
+      const operator = world.start('operator')
+      expect(await world.settle(operator.jobs.metrics())).toContain('job_name="report"')
+      await world.settle(operator.jobs.resume('report'))
+      expect(await recordIn(world, operator)).toMatchObject({ pausedAt: null, nextTick: THREE })
+    },
+  )
+
+  test('obeys the resume of a job that no replica has any more', async () => {
+    const world = testWorld()
+    const a = startFrequent(world, 'a')
+    a.jobs.cron('report', '0 3 * * *', a.work())
+    await world.settle(a.jobs.pause('sync'), 100)
+    await world.settle(a.jobs.unschedule('sync'))
+    world.space.arbiter.memos.clear()
+    await world.pass(POLL_MS)
+    await world.settle(world.start('operator').jobs.resume('sync'), POLL_MS)
+    a.jobs.cron('sync', '*/10 * * * * *', a.work())
+    await world.pass(10_000)
+    expect(world.runs).toHaveLength(1)
+  })
+
+  test('keeps a resume that is stored before a replica has noticed the loss', async () => {
+    const { world, a, backup } = await pausedOnTwo()
+    world.space.arbiter.memos.set(CONTROLS, backup)
+    await world.settle(world.start('operator').jobs.resume('sync'), 10_000)
+    expect([(await recordIn(world, a, 'sync')).pausedAt, world.runs.length]).toEqual([null, 1])
+  })
+
+  test("gets a pause back despite an earlier resume, even if that operator's clock was ahead", () => {
+    const resumed = withResumption(NO_CONTROLS, 'sync', START + MINUTE_MS)
+    const before = { controls: withPause(resumed, 'sync', START), bytes: 200, atMs: START }
+    expect(lostPauses(before, { ...before, controls: resumed })).toHaveLength(1)
+  })
+
+  test.each([
+    ['makes another request', ({ jobs }: Replica) => jobs.cancel('sync')],
+    ['gets its first job', async ({ jobs }: Replica) => jobs.cron('report', '0 3 * * *', () => undefined)],
+  ])('gets no old pause from a process without jobs that %s', async (_, act) => {
+    const world = testWorld()
+    const [a, admin] = [startFrequent(world, 'a'), world.start('admin')]
+    await world.pass(100)
+    await world.settle(admin.jobs.pause('sync'))
+    await world.settle(a.jobs.resume('sync'))
+    world.space.arbiter.memos.delete(CONTROLS)
+    await world.settle(act(admin), 10_000)
+    expect([world.runs.length, world.failures]).toEqual([1, []])
+  })
+
   test('gets no trigger back', async () => {
     const { world } = await pausedOnTwo()
     const { memos } = world.space.arbiter

@@ -50,7 +50,11 @@ export class RemoteJob {
     // The command may run on the same host as a replica, so it must not take that replica's default id.
     const candidate = { id: `operator-${backend.env.random.id()}` }
     const lock = (election: string) => createElection({ name: election, backend, candidate, logger: false })
-    const controls = new StoredControls(backend, name, { lock, changed: () => undefined })
+    const controls = new StoredControls(backend, name, {
+      lock,
+      changed: () => undefined,
+      hasJobs: () => false,
+    })
     const list = new JobList(backend, lock(listElection(name)))
     const { leaseMs } = backend.timing
     this.name = name
