@@ -5,6 +5,7 @@
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { KubernetesBackend, KubernetesLease } from '../../backends/kubernetes.ts'
 import { createElection } from '../../election/election.ts'
+import { SOUND_MS } from '../../election/lead.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 
 /** How often the Lease, which a watch keeps up to date in memory, is checked for a renewal. */
@@ -57,6 +58,22 @@ export class DeadLeaders {
       renewed.abort()
       await election.close()
     }
+  }
+
+  /**
+   * Whether the report in the election `side` is obsolete, because a leader that did not make it has led `name` for a
+   * minute. Nobody clears the report of a dead pod, so `isDead` would wait for it in every process, for ever. Both
+   * elections must have been read.
+   */
+  isSuperseded(side: string, name: string): boolean {
+    const backend = this.#backend
+    if (!hasLeases(backend)) return false
+    const [report, main] = [backend.lease(side), backend.lease(name)]
+    if (report === undefined || main === undefined || main.holder === null) return false
+    // Only times from the same machine are compared. A restarted container has the id of its predecessor.
+    const ledSince = Date.parse(main.acquireTime ?? '')
+    const isAnother = main.holder !== report.holder || Date.parse(report.renewTime ?? '') < ledSince
+    return isAnother && Date.parse(main.renewTime ?? '') - ledSince >= SOUND_MS
   }
 
   async #untilRenewed(backend: Leases, name: string, signal: AbortSignal): Promise<void> {

@@ -19,7 +19,9 @@ export async function failuresNamed(
   deadLeaders: DeadLeaders,
 ): Promise<readonly ElectionFailure[]> {
   const found = await readFailureReport(backend, election, timeLimit(answerLimitOf(backend)))
-  if (found === undefined || (await deadLeaders.isDead(failureElectionName(election)))) return []
+  const side = failureElectionName(election)
+  if (found === undefined || deadLeaders.isSuperseded(side, election) || (await deadLeaders.isDead(side)))
+    return []
   return [{ election, ...found.report }]
 }
 
