@@ -68,14 +68,14 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The latest run of job {{ $labels.job_name }} failed, was interrupted or was missed
-          description: This fires until the job succeeds or is paused. `mandate status {{ $labels.name }}` shows the error, and how to run it again.
+          description: This fires until a run succeeds, or you dismiss the failure with `mandate job dismiss`. `mandate status {{ $labels.name }}` shows the error, and how to run it again.
       - alert: MandateJobOverdue
         # The metric has already waited for two minutes.
         expr: max by (namespace, job, name, job_name) (mandate_job_health{state="overdue"}) == 1
         labels: { severity: critical }
         annotations:
-          summary: Job {{ $labels.job_name }} hangs, or no replica has begun its tick
-          description: '`mandate status {{ $labels.name }}` says which, and what helps.'
+          summary: Job {{ $labels.job_name }} hangs, or has not begun in time
+          description: '`mandate status {{ $labels.name }}` says which, and what helps. If the job is retired, remove it with `mandate job forget`.'
       - alert: MandateSpreadFailing
         expr: max by (namespace, job, spread) (mandate_spread_health{state="failing"}) == 1
         for: 5m

@@ -27,12 +27,18 @@ export function durationMs(text: string): number | undefined {
 
 /** Reads a user's duration, which must be a whole number of ms that a timer can wait for. */
 export function parseDuration(text: string): Parsed<number> {
+  const parsed = parseLongDuration(text)
+  if (!parsed.ok || parsed.value <= maxDurationMs) return parsed
+  return { ok: false, problem: `'${text}' is too long: at most 596h (24d20h)` }
+}
+
+/** The same for a duration that no timer has to wait for. */
+export function parseLongDuration(text: string): Parsed<number> {
   const exact = durationMs(text.trim())
   if (exact === undefined) return { ok: false, problem: durationProblem(text) }
   const value = Math.round(exact)
   if (Math.abs(exact - value) > 1e-6 * exact)
     return { ok: false, problem: `'${text}' is not a whole number of ms: write ${value}ms` }
-  if (value > maxDurationMs) return { ok: false, problem: `'${text}' is too long: at most 596h (24d20h)` }
   return { ok: true, value }
 }
 

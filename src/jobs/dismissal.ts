@@ -11,9 +11,10 @@ export type FailedRun = Run & { readonly outcome: 'failed' | 'interrupted' | 'mi
 
 /** A failure stands until a later run has ended, so the next attempt does not hide it. */
 export function standingFailure(record: Runs): FailedRun | undefined {
-  // A job that often outlasts its period misses ticks by design, which is no failure while it runs.
-  const run =
-    record.outcome === 'running' ? record.history.find(({ outcome }) => outcome !== 'missed') : record
+  // While a job runs, only runs that began count. One that often outlasts its period misses ticks by design, and a
+  // command that could not start on one host has now started on another.
+  const hadBegun = ({ outcome, attempt }: Run): boolean => outcome !== 'missed' && attempt > 0
+  const run = record.outcome === 'running' ? record.history.find(hadBegun) : record
   return run !== undefined && hasFailed(run) ? run : undefined
 }
 
@@ -35,7 +36,7 @@ export function dismissalOf(record: Runs, controls: JobControls): Dismissal | un
   return indexOf(dismissal) !== -1 && indexOf(dismissal) < indexOf(failure) ? dismissal : undefined
 }
 
-function isSameAttempt(a: AttemptName, b: AttemptName): boolean {
+export function isSameAttempt(a: AttemptName, b: AttemptName): boolean {
   return a.tick === b.tick && a.triggered === b.triggered && a.attempt === b.attempt
 }
 

@@ -30,7 +30,7 @@ function nightly(fields: Partial<JobRecord>): JobRecord {
 }
 
 const running = { outcome: 'running', history: [run('succeeded')] } as const
-const failed = { outcome: 'failed', endedAt: 0, error: 'SMTP timeout' } as const
+const failed = { outcome: 'failed', attempt: 1, endedAt: 0, error: 'SMTP timeout' } as const
 const slow = [run('succeeded', 2 * HOUR), run('succeeded')]
 
 it.each<[string, Partial<JobRecord>, number]>([

@@ -16,8 +16,8 @@ const FIRST_PATIENCE_MS = 4 * 3_600_000
 
 export interface JobHealth extends Health {
   /**
-   * `late`: no replica has begun a tick or a retry that is due. `refused`: the store does not let a replica run the job.
-   * `unreadable`: this process cannot read its record. Null if the job is fine or paused.
+   * `late`: nobody has begun a tick, a retry or a command that is due. `refused`: the store does not let a replica run
+   * the job. `unreadable`: this process cannot read its record. Null if the job is fine or paused.
    */
   readonly cause: 'hung' | 'late' | 'failed' | 'interrupted' | 'missed' | 'refused' | 'unreadable' | null
 }
@@ -41,16 +41,17 @@ export function jobHealth(record: ListedJob, nowMs: number): JobHealth {
   if (hung !== undefined) return { state: 'overdue', cause: 'hung', reason: hung }
   if (record.pausedAt !== null)
     return { state: 'paused', cause: null, reason: `was paused ${ago(record.pausedAt, nowMs)}` }
-  const late = whyLate(record, nowMs)
+  const late = whyLate(record, nowMs) ?? whyCommandIsLate(record, nowMs)
   if (late !== undefined) return { state: 'overdue', cause: 'late', reason: late }
   return failureOf(record, nowMs) ?? { ...FINE, cause: null }
 }
 
-function whyHung(record: JobRecord, nowMs: number): string | undefined {
+function whyHung(record: ListedJob, nowMs: number): string | undefined {
   const { outcome, startedAt, timeoutAt, nextTick, replica, history } = record
   if (outcome !== 'running' || startedAt === null) return undefined
   const runningMs = nowMs - startedAt
   const running = `has been running on ${replica} for ${roughDuration(runningMs)}`
+  if (nowMs > (record.overdueAt ?? Infinity)) return `${running}, beyond its --overdue-after`
   if (timeoutAt !== null) return isPast(timeoutAt, nowMs) ? `${running}, beyond its timeout` : undefined
 
   const durationsMs = history.flatMap((run) =>
@@ -72,6 +73,15 @@ function whyLate({ outcome, nextTick, retryAt }: JobRecord, nowMs: number): stri
   return `was due ${ago(dueAt, nowMs)}, but no replica has begun it`
 }
 
+/** There is no grace, because `--overdue-after` already includes the user's own. */
+function whyCommandIsLate({ overdueAt, attempt, error }: ListedJob, nowMs: number): string | undefined {
+  if (overdueAt === undefined || nowMs <= overdueAt) return undefined
+  const late = `was due ${ago(overdueAt, nowMs)}`
+  return attempt === 0 && error !== null
+    ? `${late}, but could not start: ${error}`
+    : `${late}, but no host has begun it`
+}
+
 function failureOf(record: JobRecord, nowMs: number): JobHealth | undefined {
   const run = standingFailure(record)
   if (run === undefined || record.dismissedAt !== undefined) return undefined
@@ -79,7 +89,7 @@ function failureOf(record: JobRecord, nowMs: number): JobHealth | undefined {
   const endedAt = record.outcome === 'running' ? null : record.endedAt
   const when = ago(endedAt ?? run.startedAt ?? run.tick ?? nowMs, nowMs)
   if (cause === 'missed') return { state: 'failing', cause, reason: `missed its tick ${when}` }
-  const what = cause === 'failed' ? 'failed' : 'was interrupted'
+  const what = cause === 'interrupted' ? 'was interrupted' : run.attempt === 0 ? 'failed to start' : 'failed'
   return { state: 'failing', cause, reason: `${what} ${when} on ${replica}${error ? `: ${error}` : ''}` }
 }
 

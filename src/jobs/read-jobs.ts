@@ -2,17 +2,22 @@
 import { createElection } from '../election/election.ts'
 import { storedError } from '../input/stored-error.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
+import { commandRecordOf, type CommandRecord } from './command-record.ts'
 import { controlsOf, NO_CONTROLS, parseControls, type Controls } from './controls.ts'
 import { parseList, REFUSAL_LENGTH_MAX, type Refusal } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { controlsElection, jobElection, listElection } from './names.ts'
 import { recordOf, type JobRecord, type ListedJob } from './record.ts'
 import { isRefusal } from './stored-controls.ts'
-import { emptyRecord, openKind, parseRecord, runIn, withEnd, type StoredJob } from './stored-job.ts'
+import { emptyRecord, openKind, parseRecord, runIn, withEnd } from './stored-job.ts'
+import type { RunKind, StoredJob } from './stored-job.ts'
 
 const READS_AT_ONCE = 50
 
 type Read = PromiseSettledResult<JobRecord | undefined>
+
+/** By election, the token of a run whose replica is known to be dead, although the store still names it as the leader. */
+export type DeadRuns = ReadonlyMap<string, string | null>
 
 export async function readStoredJob(
   backend: MemoBackend,
@@ -47,9 +52,21 @@ export async function readJob(
   election: string,
   signal: AbortSignal,
   controls: Controls | Promise<Controls> = NO_CONTROLS,
+  deadRuns?: DeadRuns,
 ): Promise<JobRecord | undefined> {
-  const stored = await readNoticingCrashes(backend, election, signal)
+  const stored = await readNoticingCrashes(backend, election, signal, deadRuns)
   return stored && recordOf(stored, controlsOf(await controls, stored.job))
+}
+
+/** The record of `mandate run NAME --once-per`. */
+export async function readCommand(
+  backend: MemoBackend,
+  name: string,
+  signal: AbortSignal,
+  deadRuns?: DeadRuns,
+): Promise<CommandRecord | undefined> {
+  const stored = await readNoticingCrashes(backend, name, signal, deadRuns)
+  return stored && commandRecordOf(stored)
 }
 
 /** The jobs that `createJobs` runs or fails to run under `name`, sorted by job. */
@@ -57,6 +74,7 @@ export async function readJobs(
   backend: MemoBackend,
   name: string,
   signal: AbortSignal,
+  deadRuns?: DeadRuns,
 ): Promise<ListedJob[]> {
   allowManyListeners(signal)
   const text = await backend.memo.read(listElection(name), { signal })
@@ -67,7 +85,7 @@ export async function readJobs(
   while (reads.length < jobs.length) {
     const batch = jobs
       .slice(reads.length, reads.length + READS_AT_ONCE)
-      .map((job) => readJob(backend, jobElection(name, job), signal, controls))
+      .map((job) => readJob(backend, jobElection(name, job), signal, controls, deadRuns))
     reads.push(...(await Promise.allSettled(batch)))
     const errors = reads.flatMap((read): unknown[] => (read.status === 'rejected' ? [read.reason] : []))
     const outages = errors.filter((error) => !isRefusal(error))
@@ -94,10 +112,12 @@ async function readNoticingCrashes(
   backend: MemoBackend,
   name: string,
   signal: AbortSignal,
+  deadRuns: DeadRuns | undefined,
 ): Promise<StoredJob | undefined> {
   const record = await readStoredJob(backend, name, signal)
   const kind = record && openKind(record)
   if (record === undefined || kind === undefined) return record
+  if (deadRuns?.get(name) === runIn(record, kind).token) return asInterrupted(record, kind)
   const election = createElection({ name, backend, logger: false })
   try {
     if ((await election.current({ signal })).type !== 'vacant') return record
@@ -107,7 +127,10 @@ async function readNoticingCrashes(
   // The run may have ended normally between the two requests.
   const latest = await readStoredJob(backend, name, signal)
   if (latest === undefined || openKind(latest) !== kind) return latest
-  if (runIn(latest, kind).token !== runIn(record, kind).token) return latest
+  return runIn(latest, kind).token === runIn(record, kind).token ? asInterrupted(latest, kind) : latest
+}
+
+function asInterrupted(record: StoredJob, kind: RunKind): StoredJob {
   // The counts feed a counter, which must not fall if the run's replica records another outcome after all.
-  return { ...withEnd(latest, { outcome: 'interrupted', endedAt: null }, kind), counts: latest.counts }
+  return { ...withEnd(record, { outcome: 'interrupted', endedAt: null }, kind), counts: record.counts }
 }

@@ -67,6 +67,8 @@ export interface ListedJob extends JobRecord {
   readonly refusal?: { readonly replica: string; readonly error: string }
   /** Why the record cannot be read. */
   readonly readFailure?: string
+  /** When a command with `--overdue-after` becomes overdue, unless another run begins. */
+  readonly overdueAt?: number
 }
 
 export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
@@ -89,7 +91,8 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
     previousTick: triggered && stored.attempt > 0 ? stored.tick : stored.previousTick,
     nextTick,
     counts,
-    triggered,
+    // Attempt 0 is a command that could not start.
+    triggered: triggered && attempt > 0,
     pausedAt: activePause(controls)?.from ?? null,
     retryAt: retries.length === 0 ? null : Math.min(...retries),
     timeoutAt: outcome === 'running' ? timeoutAt : null,
@@ -99,7 +102,7 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
   return dismissal === undefined ? record : { ...record, dismissedAt: dismissal.at }
 }
 
-function entryOf(row: HistoryRow): JobHistoryEntry {
+export function entryOf(row: HistoryRow): JobHistoryEntry {
   const [tick, outcome, replica, attempt, startedAt, durationMs, error, kind] = row
   return {
     tick,
@@ -109,6 +112,6 @@ function entryOf(row: HistoryRow): JobHistoryEntry {
     startedAt,
     durationMs,
     error: error && hideStoredSecrets(error),
-    triggered: kind === 'trigger',
+    triggered: kind === 'trigger' && attempt > 0,
   }
 }

@@ -52,6 +52,8 @@ export type HistoryRow = readonly [
   durationMs: number | null,
   error: string | null,
   kind: RunKind,
+  /** Only in the record of a command. */
+  dismissedAt?: number,
 ]
 
 export interface StoredJob extends StoredRun {
@@ -256,10 +258,16 @@ function withChange(record: StoredJob, kind: RunKind, change: Partial<StoredRun>
     : { ...record, trigger: { ...runIn(record, kind), ...change } }
 }
 
-function withOutcome(record: StoredJob, kind: RunKind, outcome: JobOutcome, count: number): StoredJob {
+/** The row of the latest run of a kind. */
+export function rowOf(
+  record: StoredJob,
+  kind: RunKind,
+  outcome: JobOutcome,
+  dismissedAt?: number,
+): HistoryRow {
   const run = runIn(record, kind)
   const error = run.error && storedError(run.error, HISTORY_ERROR_LENGTH)
-  const row: HistoryRow = [
+  const row = [
     run.tick ?? 0,
     outcome,
     run.replica,
@@ -268,11 +276,15 @@ function withOutcome(record: StoredJob, kind: RunKind, outcome: JobOutcome, coun
     durationOf(run),
     error,
     kind,
-  ]
+  ] as const
+  return dismissedAt === undefined ? row : [...row, dismissedAt]
+}
+
+function withOutcome(record: StoredJob, kind: RunKind, outcome: JobOutcome, count: number): StoredJob {
   return {
     ...record,
     counts: { ...record.counts, [outcome]: record.counts[outcome] + count },
-    history: [row, ...(record.history ?? [])].slice(0, HISTORY_LENGTH),
+    history: [rowOf(record, kind, outcome), ...(record.history ?? [])].slice(0, HISTORY_LENGTH),
   }
 }
 

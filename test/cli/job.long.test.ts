@@ -8,6 +8,7 @@ import { withFlags } from '../../src/input/shell-command.ts'
 import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
 import { deferred } from '../../src/waiting/deferred.ts'
 import { peerTable } from '../integration/loopback.ts'
+import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { Stage } from './processes.ts'
 
 let stage: Stage
@@ -109,6 +110,25 @@ it('pause and resume are stored, and a misspelt job is refused', async () => {
   })
 })
 
+it('status offers to forget a job that nobody runs, and forget mentions a pause', async () => {
+  const folder = join(stage.folder, 'elections')
+  await storePastJobs(local({ folder }), 'shop', [
+    { job: 'digest', runs: '.', agoMs: 30 * HOUR_MS },
+    { job: 'cleanup', runs: '.', agoMs: HOUR_MS },
+  ])
+  const status = () => stage.finish(['status', 'shop', '--check'], { MANDATE_BACKEND: `local://${folder}` })
+  expect((await status()).stdout).toMatch(
+    /Start a replica .* drops the waiting tick:\n +mandate job forget shop digest\n/,
+  )
+  expect(await mandateJob('forget', 'shop', 'digest')).toMatchObject({ code: 0 })
+  expect(await status()).toMatchObject({ code: 0, stdout: expect.not.stringContaining('digest') })
+  await jobs.pause('cleanup')
+  expect((await mandateJob('forget', 'shop', 'cleanup')).stdout).toMatch(
+    /stays paused.*mandate job resume shop cleanup/,
+  )
+  expect(await mandateJob('forget', 'shop', 'digets')).toMatchObject({ code: 64 })
+})
+
 it('reaches the replicas of a Raft cluster as a client, whatever mode they use', async () => {
   const peers = await peerTable('a', 'b', 'c')
   const runs: string[] = []
@@ -133,5 +153,7 @@ it('reaches the replicas of a Raft cluster as a client, whatever mode they use',
     code: 0,
   })
   expect(runs).toHaveLength(1)
+  expect(await stage.finish(['job', 'forget', 'shop', 'report', '--backend', url])).toMatchObject({ code: 0 })
+  expect(await replicas[0]!.metrics()).not.toContain('report')
   await Promise.all(replicas.map(({ close }) => close()))
 })

@@ -40,6 +40,7 @@ const runSettings = [
   settings.wait,
   settings.oncePer,
   settings.retryFailed,
+  settings.overdueAfter,
   settings.quiet,
   settings.onLoss,
   settings.restart,
@@ -150,13 +151,15 @@ export const commands: readonly CommandSpec[] = [
   {
     usage: 'job <action> <name> <job>',
     group: 'operate',
-    summary: 'show, trigger, pause, resume or cancel a scheduled job, or dismiss its failure',
-    details: 'A trigger exits with 1 if the run fails, and with 75 if no replica takes it.',
+    summary: 'show, trigger, pause, resume, cancel or forget a scheduled job, or dismiss its failure',
+    details:
+      'A trigger exits with 1 if the run fails, and with 75 if no replica takes it. For a command of `run --once-per`, give its name twice.',
     settings: [jobSettings.wait, backend, config, json],
     examples: [
       'mandate job show jobs report',
       'mandate job trigger jobs report',
       'mandate job pause jobs report',
+      'mandate job dismiss backup backup',
     ],
     load: async () => (await import('./job/job.ts')).job,
   },

@@ -1,6 +1,7 @@
 /**
  * The settings that a configuration file can contain. Flags, variables, files and `config print` all use this table.
  */
+import { parseLongDuration } from '../../input/duration.ts'
 import { hidden, isSecretName } from '../../input/secrets.ts'
 import type { Exclusivity, Metadata } from '../../contract/backend.ts'
 import { serveSettings } from './http-settings.ts'
@@ -34,6 +35,7 @@ export interface SettingValues extends ServeSettingValues {
   readonly wait: number | undefined
   readonly oncePer: number | undefined
   readonly retryFailed: boolean
+  readonly overdueAfter: number | undefined
   readonly quiet: boolean
   readonly onLoss: OnLoss
   readonly restart: RestartPolicy
@@ -128,6 +130,14 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
     help: 'with --once-per: the host whose run has failed may run the command again within the window',
     path: 'run.retryFailed',
     ...toggle,
+  },
+  overdueAfter: {
+    flag: '--overdue-after <duration>',
+    help: 'with --once-per: report the job as overdue if no run has begun for this long, such as 25h',
+    path: 'run.overdueAfter',
+    ...duration,
+    // A monthly job needs more than a timer allows.
+    parse: parseLongDuration,
   },
   quiet: {
     flag: '--quiet',

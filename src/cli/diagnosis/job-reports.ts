@@ -2,12 +2,15 @@
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { isMandateError } from '../../errors.ts'
 import { jobHealth, type JobHealth } from '../../jobs/job-health.ts'
-import { hasMemo } from '../../jobs/memos.ts'
-import { readJob, readJobs } from '../../jobs/read-jobs.ts'
+import { hasMemo, type MemoBackend } from '../../jobs/memos.ts'
+import { jobElection } from '../../jobs/names.ts'
+import { readCommand, readJobs, type DeadRuns } from '../../jobs/read-jobs.ts'
 import type { JobRecord, ListedJob } from '../../jobs/record.ts'
 import { durationOf } from '../../jobs/stored-job.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
+import type { DeadLeaders } from './dead-leaders.ts'
+import { readConfirmed } from './dead-runs.ts'
 import { answerLimitOf } from './read-only-backend.ts'
 
 const NAMES_AT_ONCE = 20
@@ -15,36 +18,55 @@ const NAMES_AT_ONCE = 20
 export interface JobReport extends ListedJob {
   /** As given to `createJobs` or `mandate run`. */
   readonly name: string
-  /** Whether it is a command of `mandate run --once-per`, which `mandate job` cannot control. */
+  /** Whether it is a command of `mandate run --once-per`. */
   readonly isCommand: boolean
   readonly health: JobHealth
 }
 
 /** The record of `run --once-per`, and those of `createJobs`. @throws if the store does not answer */
-export async function jobsOf(backend: Backend<Guarantee>, name: string): Promise<readonly JobReport[]> {
+export async function jobsOf(
+  backend: Backend<Guarantee>,
+  name: string,
+  deadLeaders: DeadLeaders,
+): Promise<readonly JobReport[]> {
   if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory') return []
+  return readConfirmed(
+    deadLeaders,
+    (deadRuns) => readReports(backend, name, deadRuns),
+    ({ job, isCommand }) => (isCommand ? name : jobElection(name, job)),
+  )
+}
+
+async function readReports(
+  backend: MemoBackend,
+  name: string,
+  deadRuns?: DeadRuns,
+): Promise<readonly JobReport[]> {
   const signal = timeLimit(answerLimitOf(backend))
   const [command, listed = []] = await Promise.all([
-    readJob(backend, name, signal).catch(ignoreRefusal),
-    readJobs(backend, name, signal).catch(ignoreRefusal),
+    readCommand(backend, name, signal, deadRuns).catch(ignoreRefusal),
+    readJobs(backend, name, signal, deadRuns).catch(ignoreRefusal),
   ])
   const nowMs = backend.env.clock.wallMs()
-  return (command === undefined ? listed : [command, ...listed]).map((record) => ({
-    ...record,
-    name,
-    isCommand: record === command,
-    health: jobHealth(record, nowMs),
-  }))
+  return (command === undefined || command.isForgotten === true ? listed : [command, ...listed]).map(
+    (record) => ({
+      ...record,
+      name,
+      isCommand: record === command,
+      health: jobHealth(record, nowMs),
+    }),
+  )
 }
 
 /** The jobs of all these names. @throws if the store does not answer */
 export async function allJobsOf(
   backend: Backend<Guarantee>,
   names: readonly string[],
+  deadLeaders: DeadLeaders,
 ): Promise<readonly JobReport[]> {
   const jobs: (readonly JobReport[])[] = []
   for (let at = 0; at < names.length; at += NAMES_AT_ONCE) {
-    const reads = names.slice(at, at + NAMES_AT_ONCE).map((name) => jobsOf(backend, name))
+    const reads = names.slice(at, at + NAMES_AT_ONCE).map((name) => jobsOf(backend, name, deadLeaders))
     jobs.push(...(await Promise.all(reads)))
   }
   return jobs.flat()
@@ -88,7 +110,7 @@ export function runningTimeOf(record: JobRecord, nowMs: number): number | null {
 }
 
 /** A refusal is ignored, because most elections have no jobs, and their users may have no access to job records. */
-function ignoreRefusal(error: unknown): undefined {
+export function ignoreRefusal(error: unknown): undefined {
   if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'INVALID_NAME')) return undefined
   throw error
 }

@@ -159,11 +159,13 @@ function jobProblem(report: JobReport, nowMs: number): Problem {
   }
 }
 
-function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport, nowMs: number): Remedy {
-  const remedy = (advice: string, verb: string) => ({
-    advice,
-    command: printable(jobCommand(verb, name, job)),
-  })
+function remediesFor({ name, job }: JobReport) {
+  return (advice: string, verb: string) => ({ advice, command: printable(jobCommand(verb, name, job)) })
+}
+
+function jobRemedy(report: JobReport, nowMs: number): Remedy {
+  const { health, outcome, retryAt, nextTick } = report
+  const remedy = remediesFor(report)
   if (health.cause === 'refused')
     return {
       advice: 'Give the replica this permission. The job then starts without a restart.',
@@ -175,8 +177,8 @@ function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport,
     return remedy('If it is only slow, allow for that with timeoutMs. Otherwise end the run:', 'cancel')
   if (health.cause === 'late')
     return remedy(
-      'Start a replica that has it, or call jobs.forget() if it is retired. To silence it:',
-      'pause',
+      'Start a replica that has it. If the job is retired instead, forget it, which drops the waiting tick:',
+      'forget',
     )
   if (outcome === 'running') return remedy('It is running again. To see its recent runs:', 'show')
   if (retryAt !== null)
@@ -191,12 +193,27 @@ function jobRemedy({ name, job, health, outcome, retryAt, nextTick }: JobReport,
   }
 }
 
-function commandRemedy({ name, health }: JobReport): Remedy {
+function commandRemedy(report: JobReport): Remedy {
+  const { name, health, outcome, attempt } = report
+  const remedy = remediesFor(report)
   if (health.cause === 'hung')
     return { advice: 'To stop its command:', command: `mandate resign ${quoted(name)}` }
+  if (health.cause === 'late')
+    return {
+      ...remedy('Check its crontab line, and that cron is running. To see its recent runs:', 'show'),
+      alternative: remedy('If the command is retired, forget it:', 'forget'),
+    }
+  if (outcome === 'running') return remedy('It is running again. To see its recent runs:', 'show')
   const retry =
     health.cause === 'failed' ? ' To repeat it, add --retry-failed to its `mandate run` there.' : ''
-  return { advice: `Its output is in the log of that host.${retry}`, command: null }
+  const advice =
+    attempt === 0
+      ? 'Repair the command or its crontab line, and run that line again.'
+      : `Its output is in the log of that host.${retry}`
+  return {
+    ...remedy(`${advice} To see its recent runs:`, 'show'),
+    alternative: remedy('If it need not run again, dismiss the failure:', 'dismiss'),
+  }
 }
 
 function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): Problem {

@@ -53,7 +53,7 @@ export class StoreReader {
   named(name: string): Promise<StoredWork> {
     const backend = this.#backend
     return gathered(
-      jobsOf(backend, name),
+      jobsOf(backend, name, this.deadLeaders),
       this.#spreadsNamed([name]),
       failuresNamed(backend, name, this.deadLeaders),
     )
@@ -78,7 +78,7 @@ export class StoreReader {
     // A spread whose slots were cut off the list would seem to have no leaders.
     const doubtful = hasMore ? foldSpreads(elections).spreads.filter(({ health }) => isWrong(health)) : []
     return gathered(
-      allJobsOf(this.#backend, jobNamesIn(memos)),
+      allJobsOf(this.#backend, jobNamesIn(memos), this.deadLeaders),
       this.#spreadsNamed(doubtful.map(({ name }) => name)),
     )
   }

@@ -1,12 +1,14 @@
-/** The text of `mandate job show`. */
+/** The texts of `mandate job show` and `dismiss`. */
 import { printable } from '../../../input/control-characters.ts'
 import { roughDuration } from '../../../input/duration.ts'
+import type { CommandRecord } from '../../../jobs/command-record.ts'
+import type { FailedRun } from '../../../jobs/dismissal.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { table } from '../../terminal/table.ts'
 
 const HISTORY_COLUMNS = ['TICK', 'OUTCOME', 'ATTEMPT', 'REPLICA', 'DURATION', 'ERROR']
 
-export function describeJob(record: JobRecord, resumeCommand: string, nowMs: number): string {
+export function describeJob(record: CommandRecord, resumeCommand: string, nowMs: number): string {
   const { job, pausedAt, retryAt, timeoutAt, lastSuccessAt, nextTick, error, history } = record
   const when = (ms: number | null): string | null => {
     if (ms === null) return null
@@ -14,6 +16,7 @@ export function describeJob(record: JobRecord, resumeCommand: string, nowMs: num
   }
   const facts = Object.entries({
     job,
+    forgotten: record.isForgotten === true ? 'until its next run or failure' : null,
     paused: pausedAt === null ? null : `${when(pausedAt)}; resume with: ${resumeCommand}`,
     'latest run': latestRun(record, when),
     error,
@@ -22,6 +25,7 @@ export function describeJob(record: JobRecord, resumeCommand: string, nowMs: num
     retry: when(retryAt),
     'last success': when(lastSuccessAt) ?? 'never',
     'next tick': pausedAt === null ? when(nextTick) : null,
+    'overdue at': when(record.overdueAt ?? null),
   })
   const lines = facts.flatMap(([label, text]) =>
     text === null ? [] : `${`${label}:`.padEnd(14)}${printable(text)}`,
@@ -30,13 +34,20 @@ export function describeJob(record: JobRecord, resumeCommand: string, nowMs: num
   return lines.join('\n')
 }
 
+export function describeDismissal(job: string, run: FailedRun | undefined): string {
+  if (run === undefined) return `job '${job}' has no failure to dismiss`
+  const what = run.outcome === 'missed' ? 'missed tick' : `${run.outcome} run`
+  return `the ${what} of ${timeText(run.tick)} is dismissed. Job '${job}' is a problem again if a later run fails`
+}
+
 export function timeText(ms: number | null): string {
   return ms === null ? '' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
 function latestRun(record: JobRecord, when: (ms: number | null) => string | null): string {
-  const { outcome, replica, startedAt, tick } = record
+  const { outcome, replica, startedAt, tick, attempt } = record
   if (outcome === null) return 'none yet'
+  if (outcome === 'failed' && attempt === 0) return `failed to start on '${replica}' at ${when(startedAt)}`
   return startedAt === null
     ? `${outcome}, due ${when(tick)}`
     : `${outcome} on '${replica}', started ${when(startedAt)}`

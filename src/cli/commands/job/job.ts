@@ -1,5 +1,6 @@
 /** `mandate job ACTION NAME JOB`: shows one scheduled job, or controls it through the store. */
 import { setTimeout as pause } from 'node:timers/promises'
+import { isMandateError } from '../../../errors.ts'
 import { printable } from '../../../input/control-characters.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { standingFailure } from '../../../jobs/dismissal.ts'
@@ -12,22 +13,24 @@ import { openReader } from '../../diagnosis/read-only-backend.ts'
 import { jobSettings } from '../../operator/settings.ts'
 import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
 import { print, printJson, tell } from '../../terminal/streams.ts'
-import { describeJob, timeText } from './describe.ts'
-import { LOOK_MS, RemoteJob, type JobResult } from './remote-job.ts'
+import { describeDismissal, describeJob, timeText } from './describe.ts'
+import { actOnCommand } from './remote-command.ts'
+import { done, LOOK_MS, RemoteJob, type JobResult } from './remote-job.ts'
 import { triggerAndWait } from './trigger.ts'
 
-type Action = (remote: RemoteJob, record: JobRecord, waitMs: number) => Promise<JobResult>
+type Action = (remote: RemoteJob, waitMs: number) => Promise<JobResult>
 
 const ACTIONS = new Map<string, Action>([
   [
     'show',
-    async (remote, record) => done('shown', describeJob(record, remote.command('resume'), Date.now())),
+    async (remote) => done('shown', describeJob(await remote.read(), remote.command('resume'), Date.now())),
   ],
-  ['trigger', (remote, _, waitMs) => triggerAndWait(remote, waitMs)],
+  ['trigger', triggerAndWait],
   ['pause', pauseJob],
   ['resume', resumeJob],
   ['cancel', cancelJob],
   ['dismiss', dismissFailure],
+  ['forget', forgetJob],
 ])
 
 export async function job(context: CommandContext): Promise<number> {
@@ -40,8 +43,16 @@ export async function job(context: CommandContext): Promise<number> {
   const backend = await openReader(context)
   try {
     const remote = new RemoteJob(backend, name, jobName, storeFlags(context))
-    const { outcome, code, text } = await act(remote, await remote.read(), wait)
-    if (wantsJson(context)) printJson('job', version, { action, name, outcome, job: await remote.read() })
+    const command = await remote.readCommand()
+    const { outcome, code, text } = await (command === undefined
+      ? act(remote, wait)
+      : actOnCommand(action, remote, command))
+    if (wantsJson(context)) {
+      const after = await (command === undefined
+        ? remote.read().catch(nullIfForbidden)
+        : remote.readCommand())
+      printJson('job', version, { action, name, outcome, job: after })
+    }
     if (code !== exitCode.done) tell(text)
     else if (!wantsJson(context)) print(action === 'show' ? text : printable(text))
     return code
@@ -50,21 +61,24 @@ export async function job(context: CommandContext): Promise<number> {
   }
 }
 
-async function pauseJob(remote: RemoteJob, { job, outcome }: JobRecord): Promise<JobResult> {
+async function pauseJob(remote: RemoteJob): Promise<JobResult> {
+  const { job, outcome } = await remote.read()
   await remote.operator.pause(job)
   const running = outcome === 'running' ? ', but its current run continues' : ''
   return done('paused', `job '${job}' is paused${running}. To resume it, run: ${remote.command('resume')}`)
 }
 
-async function resumeJob({ operator }: RemoteJob, { job, pausedAt }: JobRecord): Promise<JobResult> {
-  await operator.resume(job)
+async function resumeJob(remote: RemoteJob): Promise<JobResult> {
+  const { job, pausedAt } = await remote.read()
+  await remote.operator.resume(job)
   return done(
     'resumed',
     `job '${job}' ${pausedAt === null ? 'was not paused' : 'runs again from its next tick'}`,
   )
 }
 
-async function cancelJob(remote: RemoteJob, before: JobRecord, waitMs: number): Promise<JobResult> {
+async function cancelJob(remote: RemoteJob, waitMs: number): Promise<JobResult> {
+  const before = await remote.read()
   const { job, tick, replica, token } = before
   await remote.operator.cancel(job)
   if (before.outcome !== 'running')
@@ -95,18 +109,25 @@ function endOf({ tick, triggered, attempt }: JobRecord, { history }: JobRecord):
     : 'has ended'
 }
 
-async function dismissFailure({ operator }: RemoteJob, record: JobRecord): Promise<JobResult> {
-  const { job } = record
-  const run = standingFailure(record)
-  if (run === undefined) return done('dismissed', `job '${job}' has no failure to dismiss`)
-  await operator.dismiss(job, run)
-  const what = run.outcome === 'missed' ? 'missed tick' : `${run.outcome} run`
-  return done(
-    'dismissed',
-    `the ${what} of ${timeText(run.tick)} is dismissed. Job '${job}' is a problem again if a later run fails`,
-  )
+async function dismissFailure(remote: RemoteJob): Promise<JobResult> {
+  const run = standingFailure(await remote.read())
+  if (run !== undefined) await remote.operator.dismiss(remote.job, run)
+  return done('dismissed', describeDismissal(remote.job, run))
 }
 
-function done(outcome: JobResult['outcome'], text: string): JobResult {
-  return { outcome, code: exitCode.done, text }
+async function forgetJob(remote: RemoteJob): Promise<JobResult> {
+  const { job } = remote
+  // A listed job may have a record that the store refuses, as when its Lease has been removed from the Role.
+  const record = await ((await remote.isListed()) ? remote.read().catch(nullIfForbidden) : remote.read())
+  await remote.operator.forget(job)
+  const next =
+    record === null || record.pausedAt === null
+      ? '. If it is scheduled again, it starts with its next tick'
+      : `, but stays paused, also if it is scheduled again. To end the pause, run: ${remote.command('resume')}`
+  return done('forgotten', `job '${job}' is forgotten${next}`)
+}
+
+function nullIfForbidden(error: unknown): null {
+  if (isMandateError(error, 'FORBIDDEN')) return null
+  throw error
 }

@@ -1,20 +1,25 @@
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { createElection } from '../../../election/election.ts'
 import { MandateError } from '../../../errors.ts'
-import { createElection } from '../../../index.ts'
 import { withFlags } from '../../../input/shell-command.ts'
+import type { CommandRecord } from '../../../jobs/command-record.ts'
 import { controlsOf, triggersIn } from '../../../jobs/controls.ts'
-import { JobList, parseList } from '../../../jobs/job-list.ts'
+import { JobList, parseList, type ListContents } from '../../../jobs/job-list.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
 import { jobCommand, jobElection, listElection } from '../../../jobs/names.ts'
 import { JobOperator } from '../../../jobs/operator.ts'
 import { checkedBackend, checkJobName } from '../../../jobs/options.ts'
-import { readControls, readJob } from '../../../jobs/read-jobs.ts'
+import { readCommand, readControls, readJob, type DeadRuns } from '../../../jobs/read-jobs.ts'
 import type { JobRecord } from '../../../jobs/record.ts'
 import { StoredControls } from '../../../jobs/stored-controls.ts'
 import type { JobOutcome } from '../../../jobs/stored-job.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
 import { timeLimit } from '../../../waiting/within.ts'
+import { DeadLeaders } from '../../diagnosis/dead-leaders.ts'
+import { readConfirmed } from '../../diagnosis/dead-runs.ts'
+import { ignoreRefusal } from '../../diagnosis/job-reports.ts'
 import { answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { exitCode } from '../../terminal/exit-codes.ts'
 
 /** The pause between two reads while a command waits. */
 export const LOOK_MS = 250
@@ -28,10 +33,15 @@ export interface JobResult {
     | 'resumed'
     | 'cancelled'
     | 'dismissed'
+    | 'forgotten'
     | 'not-taken'
     | 'late'
   readonly code: number
   readonly text: string
+}
+
+export function done(outcome: JobResult['outcome'], text: string): JobResult {
+  return { outcome, code: exitCode.done, text }
 }
 
 /** A job as seen by a process that does not run it. Closing the backend releases everything. */
@@ -39,8 +49,11 @@ export class RemoteJob {
   readonly name: string
   readonly job: string
   readonly operator: JobOperator
-  readonly #backend: MemoBackend
-  readonly #flags: readonly string[]
+  readonly backend: MemoBackend
+  /** The flags that choose the store. */
+  readonly flags: readonly string[]
+  readonly candidate: { readonly id: string }
+  readonly #deadLeaders: DeadLeaders
   #triggers: readonly number[] = []
 
   /** @throws INVALID_OPTIONS, UNSUPPORTED */
@@ -60,13 +73,15 @@ export class RemoteJob {
     this.name = name
     this.job = job
     this.operator = new JobOperator({ name, backend, leaseMs, controls, list, offers: () => undefined })
-    this.#backend = backend
-    this.#flags = flags
+    this.backend = backend
+    this.flags = flags
+    this.candidate = candidate
+    this.#deadLeaders = new DeadLeaders(backend)
   }
 
   /** A command for the same job in the same store. */
   command(action: string): string {
-    return withFlags(jobCommand(action, this.name, this.job), this.#flags)
+    return withFlags(jobCommand(action, this.name, this.job), this.flags)
   }
 
   /** The ids of the triggers that were stored at the last read. */
@@ -76,21 +91,32 @@ export class RemoteJob {
 
   /** @throws INVALID_NAME for a job without a record, and the store's errors */
   async read(): Promise<JobRecord> {
-    const backend = this.#backend
-    const limitMs = answerLimitOf(backend)
-    const signal = timeLimit(limitMs)
-    try {
-      // An embedded cluster would otherwise be dialled anew for each read.
-      await backend.start({ signal })
+    const { backend, name, job } = this
+    const election = jobElection(name, job)
+    const record = await this.#confirmed(election, async (signal, deadRuns) => {
       // A trigger is removed after its outcome is recorded, so it has to be read first.
-      const controls = await readControls(backend, this.name, signal)
-      const record = await readJob(backend, jobElection(this.name, this.job), signal, controls)
-      if (record === undefined) throw await this.#unknownJob(signal)
-      this.#triggers = triggersIn(controlsOf(controls, this.job)).map(({ id }) => id)
-      return record
-    } catch (error) {
-      throw silence(error, limitMs)
-    }
+      const controls = await readControls(backend, name, signal)
+      const found = await readJob(backend, election, signal, controls, deadRuns)
+      this.#triggers = triggersIn(controlsOf(controls, job)).map(({ id }) => id)
+      return found
+    })
+    if (record === undefined) throw await this.#ask((signal) => this.#unknownJob(signal))
+    return record
+  }
+
+  /** Undefined unless this is a command of `mandate run --once-per`. A listed job of the same name comes first. */
+  async readCommand(): Promise<CommandRecord | undefined> {
+    const { backend, name, job } = this
+    if (job !== name || (await this.isListed())) return undefined
+    return this.#confirmed(name, (signal, deadRuns) =>
+      readCommand(backend, name, signal, deadRuns).catch(ignoreRefusal),
+    )
+  }
+
+  /** False without permission to read the list, which a command does not need. */
+  async isListed(): Promise<boolean> {
+    const list = await this.#ask((signal) => this.#readList(signal).catch(ignoreRefusal))
+    return list !== undefined && (list.jobs.has(this.job) || list.refusals.has(this.job))
   }
 
   /** Resolves with undefined during an outage, which a long run may well outlast. */
@@ -101,18 +127,46 @@ export class RemoteJob {
     })
   }
 
+  async #confirmed<R extends JobRecord>(
+    election: string,
+    read: (signal: AbortSignal, deadRuns?: DeadRuns) => Promise<R | undefined>,
+  ): Promise<R | undefined> {
+    const readAll = async (deadRuns?: DeadRuns): Promise<R[]> => {
+      const record = await this.#ask((signal) => read(signal, deadRuns))
+      return record === undefined ? [] : [record]
+    }
+    return (await readConfirmed(this.#deadLeaders, readAll, () => election))[0]
+  }
+
+  async #ask<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
+    const limitMs = answerLimitOf(this.backend)
+    const signal = timeLimit(limitMs)
+    try {
+      // An embedded cluster would otherwise be dialled anew for each read.
+      await this.backend.start({ signal })
+      return await request(signal)
+    } catch (error) {
+      throw silence(error, limitMs)
+    }
+  }
+
+  async #readList(signal: AbortSignal): Promise<ListContents> {
+    return parseList(await this.backend.memo.read(listElection(this.name), { signal }), Date.now())
+  }
+
   async #unknownJob(signal: AbortSignal): Promise<MandateError> {
-    const list = parseList(await this.#backend.memo.read(listElection(this.name), { signal }), Date.now())
+    const list = await this.#readList(signal)
     const refusal = list.refusals.get(this.job)
     if (refusal !== undefined) {
       const message = `job '${this.job}' has never run, because the store refuses it to '${refusal.replica}': ${refusal.error}`
       return new MandateError('FORBIDDEN', message, { reason: refusal.error })
     }
-    const jobs = [...list.jobs].toSorted()
+    const command = await readCommand(this.backend, this.name, signal).catch(ignoreRefusal)
+    const jobs = [...list.jobs, ...(command === undefined ? [] : [this.name])].toSorted()
     const more = jobs.length > JOBS_NAMED_MAX ? ` and ${jobs.length - JOBS_NAMED_MAX} more` : ''
     const reason =
       jobs.length === 0
-        ? "no jobs are stored under that name. Use the name that was given to createJobs(), and check the backend's prefix"
+        ? "no jobs are stored under that name. Use the name that was given to createJobs() or `mandate run`, and check the backend's prefix"
         : `its jobs are ${jobs.slice(0, JOBS_NAMED_MAX).join(', ')}${more}`
     const message = `'${this.name}' has no job '${this.job}': ${reason}`
     return new MandateError('INVALID_NAME', message, { name: this.job, reason })

@@ -11,6 +11,8 @@ import { LOOK_MS, type JobResult, type RemoteJob } from './remote-job.ts'
  * `waitMs` limits each period without progress. There is no limit on the run itself, or on the delay before a retry.
  */
 export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise<JobResult> {
+  // This explains a job that does not exist.
+  await remote.read()
   const id = await remote.operator.trigger(remote.job)
   let attempt: JobHistoryEntry | undefined
   let record: JobRecord | undefined

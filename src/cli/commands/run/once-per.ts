@@ -6,6 +6,7 @@
 import { hostname } from 'node:os'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { isMandateError, messageOf } from '../../../errors.ts'
+import { withStartFailure, type StartFailure, type StoredCommand } from '../../../jobs/command-record.ts'
 import type { MemoBackend } from '../../../jobs/memos.ts'
 import { checkedBackend } from '../../../jobs/options.ts'
 import { withEnd, withStart, type RunEnd, type StoredJob } from '../../../jobs/stored-job.ts'
@@ -22,6 +23,8 @@ import type { RunPlan } from './run-plan.ts'
 /** Covers the hour that daylight saving time takes from a day, and clock skew. */
 const TOLERANCE_MAX_MS = 65 * 60_000
 const LOOK_MS = 1000
+/** When cron started this process. A slow login or election must not shift this time. */
+const OWN_TICK = Math.round(performance.timeOrigin)
 
 /** How much sooner than a full period the next run may start. */
 function toleranceMs(periodMs: number): number {
@@ -30,6 +33,19 @@ function toleranceMs(periodMs: number): number {
 
 export function isDue(nowMs: number, previousMs: number, periodMs: number): boolean {
   return nowMs >= previousMs + periodMs - toleranceMs(periodMs)
+}
+
+/** Returns the tick of the recorded run, or undefined if the next run is due. */
+export function recentTick({ tick }: StoredJob, periodMs: number): number | undefined {
+  return tick === null || isDue(OWN_TICK, tick, periodMs) ? undefined : tick
+}
+
+export function startFailureOf(plan: Pick<RunPlan, 'id' | 'overdueAfter'>, error: string): StartFailure {
+  return { tick: OWN_TICK, replica: plan.id, at: Date.now(), error, overdueAt: overdueAt(plan) }
+}
+
+function overdueAt({ overdueAfter }: Pick<RunPlan, 'overdueAfter'>): number | undefined {
+  return overdueAfter === undefined ? undefined : Date.now() + overdueAfter
 }
 
 /** A default id is the host name with a random suffix, so it differs between two processes of one host. */
@@ -57,13 +73,12 @@ export class OncePer {
   readonly #backend: MemoBackend
   readonly #log: RunLog
   readonly #record: StoredRecord
-  /** When cron started this process. A slow login or election must not shift this time. */
-  readonly #tick = Math.round(performance.timeOrigin)
   readonly #givenUp = new AbortController()
   /** Why the latest attempts to read the record have failed. */
   #outage: { readonly error: unknown; readonly sinceMs: number } | undefined
   /** Set once this process is elected. */
   #token: bigint | undefined
+  #beforeStart: StoredCommand | undefined
 
   /** @throws INVALID_OPTIONS, UNSUPPORTED */
   constructor(plan: RunPlan, periodMs: number, backend: Backend<Guarantee>, log: RunLog) {
@@ -116,12 +131,16 @@ export class OncePer {
       if (skipping !== undefined) return skipping
       const start = {
         // A retry keeps the tick, so that it does not postpone the next regular run.
-        tick: this.#recentTick(found) ?? this.#tick,
+        tick: recentTick(found, this.#periodMs) ?? OWN_TICK,
         replica: this.#plan.id,
         token: token.toString(),
         startedAt: Date.now(),
       }
-      const started = withStart(this.#closeOpenRun(found), start)
+      this.#beforeStart = this.#closeOpenRun(found)
+      const started: StoredCommand = {
+        ...withStart(this.#beforeStart, start),
+        overdueAt: overdueAt(this.#plan),
+      }
       await this.#record.write(started, token, this.#limit())
       return undefined
     } catch (error) {
@@ -133,27 +152,29 @@ export class OncePer {
   async end(end: CommandEnd): Promise<void> {
     if (this.#token === undefined) return
     try {
-      const record = this.#record.newest
-      await this.#record.write(withEnd(record, runEndOf(end)), this.#token, this.#limit())
+      await this.#record.write(this.#recordAfter(end), this.#token, this.#limit())
     } catch (error) {
       this.#log.warn('backend', `the end of this run could not be recorded: ${messageOf(error)}`)
     }
   }
 
-  /** Returns the tick of the recorded run, or undefined if the next run is due. */
-  #recentTick({ tick }: StoredJob): number | undefined {
-    return tick === null || isDue(this.#tick, tick, this.#periodMs) ? undefined : tick
+  /** Some causes, such as a missing interpreter, show only after the start was recorded. That start is taken back. */
+  #recordAfter(end: CommandEnd): StoredCommand {
+    const before = this.#beforeStart
+    return end.is === 'cannot-run' && before !== undefined && recentTick(before, this.#periodMs) === undefined
+      ? withStartFailure(before, startFailureOf(this.#plan, end.why))
+      : withEnd(this.#record.newest, runEndOf(end))
   }
 
   /** A process that started before the failure was competing with that run, so it does not count as a retry. */
   #mayRetry({ outcome, replica, endedAt }: StoredJob): boolean {
     const { retryFailed, id } = this.#plan
-    const followsFailure = outcome === 'failed' && endedAt !== null && endedAt <= this.#tick
+    const followsFailure = outcome === 'failed' && endedAt !== null && endedAt <= OWN_TICK
     return retryFailed && followsFailure && isSameHost(id, replica, hostname())
   }
 
   #skipping(record: StoredJob): Ending | undefined {
-    const tick = this.#recentTick(record)
+    const tick = recentTick(record, this.#periodMs)
     if (tick === undefined || this.#mayRetry(record)) return undefined
     const run = `'${record.replica}' started this job at ${new Date(tick).toISOString()}`
     if (tick <= Date.now() + TOLERANCE_MAX_MS)

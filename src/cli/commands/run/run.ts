@@ -32,6 +32,7 @@ import type { RunPlan } from './run-plan.ts'
 import { SignalInbox } from '../../terminal/signals.ts'
 import { Supervisor, type Delay } from './supervisor.ts'
 import { checkTimes, refusalOfGrant } from './times.ts'
+import { recordUnstarted } from './unstarted.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 const advisoryWarning =
@@ -42,6 +43,8 @@ const shortWaitWarning =
 const leavingVoterWarning =
   'with wait this peer exits if it is not elected, and the leader stops its command when too few peers are left: ' +
   'for a cron job, let `mandate peer` vote, and run this as a client'
+const earlyOverdueWarning =
+  'overdue-after is not longer than once-per, so the job will be overdue before its next run. Choose a little more than the interval of the crontab line'
 const firstProcessWarning =
   'this is the first process of its container, and before Node 22.15 it cannot reap orphans: ' +
   'they stay as zombies until it ends. Use an init process, such as docker run --init or tini'
@@ -82,7 +85,13 @@ async function start(
   const times = checkTimes(resolved, description)
   const command = commandLine(context, resolved.shell.value)
   const problem = whyNotRunnable(command)
-  if (problem !== undefined) return problem
+  const inbox = context.inbox ?? new SignalInbox()
+  if (problem !== undefined) {
+    const { oncePer, ...values } = valuesOf(resolved)
+    const unstarted = { ...values, ...times, election: name, backend: description, why: problem.why }
+    if (oncePer !== undefined) await recordUnstarted({ ...unstarted, oncePer }, log, inbox)
+    return problem
+  }
   const access = httpAccessIfAsked(resolved, context, (text) => log.warn('settings', text))
   // The warden starts while this process campaigns, so that no takeover waits for it.
   const warden = new WardenLink(process.env)
@@ -92,7 +101,6 @@ async function start(
   let answers: RunAnswers | undefined
   const delay: Delay = {}
   const peerFailure = new AbortController()
-  const inbox = context.inbox ?? new SignalInbox()
   const isModule = description.type === 'module'
   const startMs = performance.now()
   const creating = backendFrom(description, {
@@ -145,8 +153,10 @@ async function start(
   for (const { source } of [healthInterval, healthTimeout, healthFailures, healthSuccesses])
     if (plan.health === undefined && source.startsWith('flag '))
       log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
-  if (plan.oncePer === undefined && resolved.retryFailed.source.startsWith('flag '))
-    log.warn('settings', 'the flag --retry-failed has no effect: add --once-per WINDOW')
+  for (const { source } of [resolved.retryFailed, resolved.overdueAfter])
+    if (plan.oncePer === undefined && source.startsWith('flag '))
+      log.warn('settings', `the ${source} has no effect: add --once-per WINDOW`)
+  if ((plan.overdueAfter ?? Infinity) <= (plan.oncePer ?? 0)) log.warn('settings', earlyOverdueWarning)
   for (const text of commandWarnings(command)) log.warn('settings', text)
   if (resolved.shell.value) for (const text of lostQuotes(context.wrapped)) log.warn('settings', text)
   if (isAdvisory) log.warn('advisory', advisoryWarning)

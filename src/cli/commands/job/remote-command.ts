@@ -1,0 +1,66 @@
+/** `mandate job ACTION NAME NAME`, for the command of `mandate run NAME --once-per`. */
+import { isMandateError } from '../../../errors.ts'
+import { mandateCommand, withFlags } from '../../../input/shell-command.ts'
+import { changeCommand } from '../../../jobs/change-command.ts'
+import { withCommandForgotten, withFailureDismissed } from '../../../jobs/command-record.ts'
+import type { CommandRecord, StoredCommand } from '../../../jobs/command-record.ts'
+import { standingFailure } from '../../../jobs/dismissal.ts'
+import { timeLimit } from '../../../waiting/within.ts'
+import { answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
+import { describeDismissal, describeJob } from './describe.ts'
+import { done, type JobResult, type RemoteJob } from './remote-job.ts'
+
+/** The lease of a dead host may have to expire first, and a database that has just started holds a win back as long. */
+const CHANGE_LEASES = 3
+
+export async function actOnCommand(
+  action: string,
+  remote: RemoteJob,
+  record: CommandRecord,
+): Promise<JobResult> {
+  const { name } = remote
+  if (action === 'show') return done('shown', describeJob(record, '', Date.now()))
+  if (action === 'dismiss') {
+    const failure = standingFailure(record)
+    const dismissed = done('dismissed', describeDismissal(name, failure))
+    return (failure && (await change(remote, withFailureDismissed))) ?? dismissed
+  }
+  if (action === 'forget') {
+    const text = `job '${name}' is forgotten. If a crontab still has its line, it returns with its next run or failure`
+    return (await change(remote, withCommandForgotten)) ?? done('forgotten', text)
+  }
+  throw new UsageError(`job '${name}' is a command of \`mandate run --once-per\`, ${whyNot(action, remote)}`)
+}
+
+function whyNot(action: string, { name, flags }: RemoteJob): string {
+  if (action === 'trigger') return 'so no replica waits for a trigger. Run its crontab line by hand instead'
+  if (action === 'cancel')
+    return `which takes no requests. To stop its run, use: ${withFlags(mandateCommand('resign', [name]), flags)}`
+  return `which cron starts, so it cannot be paused. ${action === 'pause' ? 'Disable' : 'Enable'} its crontab line instead`
+}
+
+/** Resolves with undefined once the change is stored. */
+async function change(
+  { backend, name, candidate }: RemoteJob,
+  changed: (record: StoredCommand, nowMs: number) => StoredCommand,
+): Promise<JobResult | undefined> {
+  const limitMs = answerLimitOf(backend) + CHANGE_LEASES * backend.timing.leaseMs
+  const busy = (where: string): JobResult => ({
+    outcome: 'late',
+    code: exitCode.notElected,
+    text: `job '${name}' is running${where}, and its record cannot be changed meanwhile. Try again when that run has ended`,
+  })
+  try {
+    const holder = await changeCommand(
+      { name, backend, candidate },
+      (record) => changed(record, Date.now()),
+      timeLimit(limitMs),
+    )
+    return holder === undefined ? undefined : busy(` on '${holder}'`)
+  } catch (error) {
+    // That is how an election refuses this process while a host in token mode holds it.
+    if (isMandateError(error, 'INVALID_OPTIONS') && error.details.option === 'exclusivity') return busy('')
+    throw silence(error, limitMs)
+  }
+}
