@@ -4,6 +4,7 @@ import { memoIn } from '../../contract/memo.ts'
 import { anything, checkOptions } from '../../contract/option-problems.ts'
 import type { OptionRules } from '../../contract/option-problems.ts'
 import { defineStore } from '../define-store.ts'
+import { guardingOneRecord } from './one-record.ts'
 import { RecordSessions } from './record-sessions.ts'
 import { StoredRecords } from './stored-records.ts'
 import type { RecordStore } from './stored-records.ts'
@@ -63,7 +64,8 @@ export function defineRecordStore<Version extends string | number>(
       return {
         capabilities: recordStoreCapabilities,
         scope: () => Promise.resolve(store.scope),
-        open: (request) => Promise.resolve(sessions.open(request)),
+        open: (request) =>
+          Promise.resolve(guardingOneRecord(sessions.open(request), store, env.clock, leaseMs)),
         observe: (election, on) => sessions.observe(election, on),
         memo: memoIn<Version>((election, signal) => {
           const name = `${election}.memo`
