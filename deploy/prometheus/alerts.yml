@@ -20,6 +20,14 @@ groups:
           description: >-
             {{ with printf "mandate_election_work_failing{namespace=%q,job=%q,election=%q}" $labels.namespace $labels.job $labels.election | query }}
             {{- . | first | label "replica" }}: {{ . | first | label "error" }}{{ end }}
+      - alert: MandateCrashLoop
+        # In a rolling deploy, each of ten replicas may lead for almost a minute. The metric is then 1 for five minutes.
+        expr: max by (namespace, job, election) (mandate_election_crash_looping) == 1
+        for: 10m
+        labels: { severity: critical }
+        annotations:
+          summary: No leader of election {{ $labels.election }} lasts a minute
+          description: Its replicas probably crash soon after they are elected. The observer's /ui lists them, and their logs have the cause.
       - alert: MandateTwoLeaders
         # The processes are scraped one after the other, so a hand-over can show two leaders for one scrape.
         expr: sum by (namespace, job, name) (leader_election_master_status) > 1

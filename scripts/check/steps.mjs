@@ -122,6 +122,12 @@ export const nightlySteps = [
     packages: ['chromium', 'default-jdk-headless', 'openssl', 'tmux'],
   },
   {
+    name: 'incidents',
+    commands: [['env', 'MANDATE_INCIDENTS=all', ...vitest('--project', 'long', 'incidents')]],
+    servers: Object.values(STORES).flatMap(({ servers }) => servers),
+    packages: ['default-jdk-headless', 'openssl', 'postgresql'],
+  },
+  {
     name: 'demos',
     commands: [mandate('demo', '--json'), mandate('compare', '--environment', 'processes', '--trials', '1')],
   },

@@ -174,6 +174,23 @@ it.each(['mandate_elections_won_total', 'mandate_election_handovers_total'])(
   },
 )
 
+it('a crash loop fires after ten minutes, but the slowest rolling deploy of ten replicas does not', async () => {
+  const name = 'mandate_election_crash_looping{election="outbox"}'
+  // After the sixth leader, four more last almost a minute, and the final one needs another. Each waits for a lease.
+  for (const at of ['7m', '8m', '11m'])
+    await expectAlerts({ [name]: '0 1x6 0x10' }, 'MandateCrashLoop', at, [])
+  await expectAlerts({ [name]: '0 1x20' }, 'MandateCrashLoop', '11m', [
+    {
+      exp_labels: { election: 'outbox', severity: 'critical' },
+      exp_annotations: {
+        summary: 'No leader of election outbox lasts a minute',
+        description:
+          "Its replicas probably crash soon after they are elected. The observer's /ui lists them, and their logs have the cause.",
+      },
+    },
+  ])
+})
+
 it('an observer that cannot read the store says so', async () => {
   const { unused } = await peerTable('unused')
   const alerts = await observe('shop', `postgres://app@${unused}/shop`)

@@ -12,7 +12,6 @@ import { wantsJson, settingsOf, storeFlags } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { paletteFor } from '../terminal/colour.ts'
 import { drainFolder, isMachineDrained } from '../../system/drain-folder.ts'
-import { TEST_ELECTION } from './doctor/test-election.ts'
 import { checkElectionName } from '../config/election-name.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { listedElections, listOfCluster } from '../diagnosis/listed-elections.ts'
@@ -30,7 +29,14 @@ import {
 } from '../diagnosis/read-only-backend.ts'
 import { problemsIn, withStoreFlags } from '../diagnosis/problems.ts'
 import { foldSpreads } from '../diagnosis/spread-reports.ts'
-import { canList, folded, NO_WORK, StoreReader } from '../diagnosis/store-reader.ts'
+import {
+  canList,
+  folded,
+  isEmptyStore,
+  NO_WORK,
+  StoreReader,
+  TEST_ELECTION,
+} from '../diagnosis/store-reader.ts'
 import { statusText, troubleOf } from '../diagnosis/status-text.ts'
 import type { StatusFindings } from '../diagnosis/status-text.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
@@ -74,7 +80,7 @@ export async function status(given: CommandContext): Promise<number> {
     }
     const refusal = refusalOfCandidates(report)
     if (refusal === undefined)
-      return exitCodeFor(report, isCheck && (problems.length > 0 || isEmpty(findings)))
+      return exitCodeFor(report, isCheck && (problems.length > 0 || isEmptyStore(findings)))
     tell(refusal)
     return exitCode.negative
   } finally {
@@ -120,11 +126,6 @@ function jsonOf(report: StatusReport, { name, spreads, jobs, failures }: StatusF
       : report.elections.filter(({ state }) => state !== 'vacant' || spreads.length === 0)
   const lists = Object.entries({ spreads, jobs, failures }).filter(([, list]) => list.length > 0)
   return { ...report, elections, ...Object.fromEntries(lists) }
-}
-
-/** A store in which there is nothing to check is usually the wrong one, or has another prefix. */
-function isEmpty({ cluster, elections, jobs, spreads }: StatusFindings): boolean {
-  return cluster === null && elections.length + jobs.length + spreads.length === 0
 }
 
 /** Candidates on a drained machine are in no queue, so the report would not show that they are waiting. */

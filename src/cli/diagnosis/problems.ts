@@ -8,6 +8,7 @@ import type { Health } from '../../observability/health-state.ts'
 import { shownName } from '../config/election-name.ts'
 import { rivalryIn } from './cluster-report.ts'
 import type { StatusReport } from './cluster-report.ts'
+import type { CrashLoop } from './crash-loop.ts'
 import type { ElectionFailure } from './election-failures.ts'
 import type { JobReport } from './job-reports.ts'
 import type { SpreadReport } from './spread-reports.ts'
@@ -47,6 +48,8 @@ export interface Findings {
   readonly jobs: readonly JobReport[]
   readonly spreads: readonly SpreadReport[]
   readonly failures: readonly ElectionFailure[]
+  /** Only an observer with the election's name can see one. */
+  readonly crashLoop?: CrashLoop | undefined
 }
 
 type Remedy = Pick<Problem, 'advice' | 'command' | 'alternative'>
@@ -55,15 +58,19 @@ const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
 const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
 
 export function problemsIn(findings: Findings): readonly Problem[] {
-  const { at, readFailure, cluster, elections, jobs, spreads, failures } = findings
+  const { at, readFailure, cluster, elections, jobs, spreads, failures, crashLoop } = findings
   // An outage is one problem, however many elections it hides.
   const isBlind = readFailure !== null || cluster?.quorum.ok === false
-  // Failing work explains a vacancy, because its candidates back off.
-  const failing = new Set(failures.map(({ election }) => election))
+  // A replica's own report explains short leaderships, and has the error too.
+  const isReported = failures.some(({ election }) => election === crashLoop?.election)
+  const crashLoops = crashLoop === undefined || isReported || isBlind ? [] : [crashLoop]
+  // Both explain a vacancy, because candidates and supervisors back off.
+  const failing = new Set([...failures, ...crashLoops].map(({ election }) => election))
   const known = elections.filter(({ name, state }) => !failing.has(name) && (state !== 'unknown' || !isBlind))
   return [
     ...backendProblems(findings),
     ...failures.map((failure) => failureProblem(failure, at)),
+    ...crashLoops.map(crashLoopProblem),
     ...known.flatMap((election) => electionProblems(election, findings)),
     ...jobs.filter(({ health }) => isWrong(health)).map((job) => jobProblem(job, at)),
     ...spreads.filter(({ health }) => isWrong(health)).map(spreadProblem),
@@ -135,6 +142,17 @@ function failureProblem({ election, replica, error, since }: ElectionFailure, no
     headline: `${name} keeps failing`,
     description: `Election '${name}' has had failing work on ${replica} for ${duration}: ${error}`,
     advice: `The log of ${replica} has the details. This clears once the work has run for a minute on any replica.`,
+    command: null,
+  }
+}
+
+function crashLoopProblem({ election, leaderships, replica }: CrashLoop): Problem {
+  const name = shownName(election)
+  return {
+    kind: 'election',
+    headline: `${name} keeps losing its leader`,
+    description: `Election '${name}' has had ${counted(leaderships, 'leader')} in a row that lasted less than a minute`,
+    advice: `Unless a deploy is under way, look for a crash in the log of ${replica}. This clears once a leader has lasted a minute.`,
     command: null,
   }
 }

@@ -13,6 +13,7 @@ import type { Findings, Problem } from './problems.ts'
 import { markOf } from './read-only-backend.ts'
 import { shareOf } from './spread-reports.ts'
 import type { SpreadReport } from './spread-reports.ts'
+import { PREFIX_HINT } from './store-reader.ts'
 
 /** The tables and `--json` show the rest. */
 const PROBLEMS_MAX = 20
@@ -75,7 +76,7 @@ function whyEmpty({ cluster, canList }: StatusFindings): string {
   if (cluster !== null)
     return cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum'
   return canList
-    ? "no elections, jobs or spreads: if you expect some, check that the backend URL has the application's prefix"
+    ? `no elections, jobs or spreads: if you expect some, ${PREFIX_HINT}`
     : 'this backend cannot list its elections: pass a name, as in `mandate status billing`'
 }
 

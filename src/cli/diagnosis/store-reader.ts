@@ -28,11 +28,23 @@ export interface StoredWork {
 
 export type WholeStore = StoredWork & ListedElections & Pick<StatusReport, 'cluster'>
 
+/** The election that `mandate doctor` wins and releases. Databases keep its row. */
+export const TEST_ELECTION = 'mandate-doctor'
+
+export const PREFIX_HINT = "check that the backend URL has the application's prefix"
+
 export const NO_WORK: StoredWork = { jobs: [], spreads: [], failures: [], readFailure: null }
 
 /** False after a failure, because there may be some. */
 export function hasNoWork({ jobs, spreads, failures, readFailure }: StoredWork): boolean {
   return jobs.length + spreads.length + failures.length === 0 && readFailure === null
+}
+
+/** A store in which there is nothing to check is usually the wrong one, or has another prefix. Pass it `folded`. */
+export function isEmptyStore(
+  store: Partial<StoredWork> & Pick<StatusReport, 'cluster'> & { readonly elections: readonly unknown[] },
+): boolean {
+  return store.cluster === null && store.elections.length === 0 && hasNoWork({ ...NO_WORK, ...store })
 }
 
 export function canList(backend: Backend<Guarantee>): boolean {
@@ -110,7 +122,7 @@ interface FoldedElection extends ListedElection {
 
 /**
  * Replaces the elections that jobs, spreads and failure reports use by what they stand for. An unused election that
- * merely has the name of jobs or a spread is left out too, unless it is `kept`.
+ * merely has the name of jobs or a spread, or that `mandate doctor` left behind, is left out too, unless it is `kept`.
  */
 export function folded<E extends FoldedElection>(
   all: readonly E[],
@@ -121,7 +133,7 @@ export function folded<E extends FoldedElection>(
   const failures = new Map([...failuresIn(all), ...work.failures].map((each) => [each.election, each]))
   const named = new Set(work.spreads.map(({ name }) => name))
   const spreads = [...work.spreads, ...listed.filter(({ name }) => !named.has(name))]
-  const taken = new Set([...work.jobs, ...spreads].map(({ name }) => name))
+  const taken = new Set([...work.jobs, ...spreads].map(({ name }) => name)).add(TEST_ELECTION)
   const isShown = ({ name, state, waiting }: E): boolean =>
     !taken.has(name) || name === kept || state !== 'vacant' || waiting.length > 0
   return {

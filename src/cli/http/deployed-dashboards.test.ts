@@ -16,7 +16,7 @@ import { NO_WORK } from '../diagnosis/store-reader.ts'
 import { commandMetrics } from '../commands/run/run-answers.ts'
 import { ElectionView } from '../commands/serve/election-view.ts'
 import { serveMetrics } from '../commands/serve/serve-metrics.ts'
-import { observerUp, workMetrics } from '../commands/serve/observer-metrics.ts'
+import { crashLooping, observerUp, workMetrics } from '../commands/serve/observer-metrics.ts'
 import { startHttp } from './start-http.ts'
 
 const read = (path: string): string =>
@@ -62,6 +62,7 @@ function metricsOfCommands(): readonly MetricFamily[] {
     ...spreadMetrics([vanishedSpread('tenants')]),
     ...workMetrics(NO_WORK, 0),
     observerUp('jobs', true),
+    crashLooping('billing', false),
   ]
 }
 
@@ -104,4 +105,11 @@ test.each([
   expect(used.length).toBeGreaterThan(9)
   const known = await namesOfMetrics()
   expect(used.filter((name) => !known.has(name))).toEqual([])
+})
+
+test('the manual names exactly the alerts that are shipped', () => {
+  const alertsIn = (text: string) => new Set(text.match(/(?<=alert: |`)Mandate[A-Z]\w+/g))
+  const shipped = alertsIn(read('prometheus/alerts.yml'))
+  expect(shipped).toContain('MandateNoLeader')
+  expect(alertsIn(read('../docs/operations/monitoring.md'))).toEqual(shipped)
 })

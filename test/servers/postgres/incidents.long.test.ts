@@ -1,7 +1,8 @@
+import type { IncidentStore } from '../../support/incidents/scene.ts'
 import { testIncidents } from '../../support/incidents/table.ts'
 import { PostgresServer } from '../postgres.ts'
 
-testIncidents('PostgreSQL', async () => {
+async function start(): Promise<IncidentStore> {
   const server = await PostgresServer.start()
   await server.run('CREATE ROLE reader LOGIN; ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO reader')
   return {
@@ -11,4 +12,6 @@ testIncidents('PostgreSQL', async () => {
     outage: { begin: () => server.process.kill('SIGKILL'), end: () => server.serve() },
     close: () => server.close(),
   }
-})
+}
+
+testIncidents('PostgreSQL', start, { hasSlowRows: true })

@@ -26,6 +26,7 @@ export async function startCluster(engine: string): Promise<IncidentStore> {
     app: await as('candidate'),
     reader: await as('observer'),
     canList: true,
+    hasPeers: true,
     outage: {
       begin: () => Promise.all(peers.map((peer) => (peer.kill('SIGKILL'), peer.ended))),
       end: () => void (peers = startPeers()),

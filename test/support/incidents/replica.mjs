@@ -1,5 +1,6 @@
 // A replica for the table of incidents. It runs an election, a job and a spread of one name, or some of them, on the
 // backend of MANDATE_BACKEND. The work of the `broken` parts throws until a line arrives on stdin.
+import { setTimeout as pause } from 'node:timers/promises'
 import { createElection, shutdownSignal } from 'mandate'
 import { createJobs } from 'mandate/jobs'
 import { createSpread } from 'mandate/spread'
@@ -18,7 +19,9 @@ function work(part) {
 if (parts.includes('election')) {
   const election = createElection(common)
   running.push(election)
-  void election.lead(({ lost }) => (work('election'), lost))
+  // Six quick failures would also be a crash loop, which takes a minute to clear.
+  const onError = (error, attempt) => pause(attempt < 3 ? 0 : 20_000, console.error(error.message))
+  void election.lead(({ lost }) => (work('election'), lost), { onError })
 }
 if (parts.includes('job')) {
   const jobs = createJobs(common)

@@ -21,6 +21,8 @@ export interface IncidentStore {
   /** Replaces `reader` for the election `outbox`, if the store can limit permissions to that name alone. */
   readonly outboxReader?: NodeJS.ProcessEnv
   readonly canList: boolean
+  /** An embedded cluster is never empty, because it has peers and no prefix. */
+  readonly hasPeers?: true
   /** Takes the store away, and brings it back with its data. */
   readonly outage: { begin(): Promise<unknown> | void; end(): Promise<unknown> | void }
   /** The exit code of `status` during that outage. @default 69 */
@@ -68,6 +70,13 @@ export class Observer {
       .map(([, html = '']) => textOf(html))
       .filter((text) => text.includes(`'${name}`) || /^(Cannot read|The cluster)/.test(text))
     return { problems, signs: signsIn(metrics, name) }
+  }
+
+  /** Waits until it tells this truth about `name`. */
+  tells(name: string, { problems, signs }: Truth): Promise<void> {
+    return eventually(async () =>
+      expect(await this.verdictOn(name)).toEqual({ problems: matching(problems), signs }),
+    )
   }
 }
 
@@ -125,18 +134,25 @@ export class Scene {
   }
 
   /** Waits until the observers and a fresh `status --check` all tell this truth. */
-  async expect({ problems, signs }: Truth, { needsName = false } = {}): Promise<void> {
-    const sentences = problems.map((pattern) => expect.stringMatching(pattern) as unknown)
-    for (const observer of [this.observer, ...(needsName ? [] : [this.#wholeStore])])
-      if (observer !== undefined)
-        await eventually(async () =>
-          expect(await observer.verdictOn(this.name)).toEqual({ problems: sentences, signs }),
-        )
-    await eventually(async () => {
+  async expect(truth: Truth, { needsName = false } = {}): Promise<void> {
+    await this.observer.tells(this.name, truth)
+    if (!needsName) await this.#wholeStore?.tells(this.name, truth)
+    await this.#statusTells(truth)
+  }
+
+  /** For a truth that only the named observer can know. The other readers must find nothing wrong. */
+  async expectOfNamedObserver(truth: Truth): Promise<void> {
+    await this.observer.tells(this.name, truth)
+    await this.#wholeStore?.tells(this.name, FINE)
+    await this.#statusTells(FINE)
+  }
+
+  #statusTells({ problems }: Truth): Promise<void> {
+    return eventually(async () => {
       const { code, stdout, stderr } = await this.status(this.name)
       expect(code, stdout + stderr).toBe(problems.length === 0 ? 0 : 1)
       expect(JSON.parse(stdout)).toMatchObject({
-        problems: sentences.map((description) => ({ description })),
+        problems: matching(problems).map((description) => ({ description })),
       })
     })
   }
@@ -149,6 +165,10 @@ export class Scene {
   async close(): Promise<void> {
     await Promise.all([this.#stage.close(), this.#replicas.close()])
   }
+}
+
+function matching(patterns: readonly RegExp[]): unknown[] {
+  return patterns.map((pattern) => expect.stringMatching(pattern) as unknown)
 }
 
 function textOf(html: string): string {
@@ -164,12 +184,13 @@ function signsIn(metrics: string, name: string): string[] {
     const [, kind, state] =
       /^mandate_(job|spread|election)_(?:health|state)\{.*state="(\w+)"/.exec(line) ?? []
     if (state !== undefined) return state === 'fine' || state === 'led' ? [] : `${kind} ${state}`
+    if (line.startsWith('mandate_election_crash_looping')) return 'crash loop'
     const [, replica, error] =
       /^mandate_election_work_failing\{.*replica="(.*)",error="(.*)"/.exec(line) ?? []
     return replica === undefined ? [] : `work failing on ${replica}: ${error}`
   })
   if (!/^mandate_observer_up.* 1$/m.test(metrics)) return ['blind']
-  // Between two attempts of failing work, the election is vacant.
+  // Failing work has short leaderships, and between two of them the election is vacant.
   const isFailing = signs.some((sign) => sign.startsWith('work failing'))
-  return signs.filter((sign) => !isFailing || sign !== 'election vacant').toSorted()
+  return signs.filter((sign) => !isFailing || !['election vacant', 'crash loop'].includes(sign)).toSorted()
 }

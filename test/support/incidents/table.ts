@@ -140,7 +140,32 @@ const ROWS: readonly (readonly [string, string, (scene: Scene) => Promise<void>]
   ],
 ]
 
-export function testIncidents(title: string, start: () => Promise<IncidentStore>): void {
+/** These take minutes, so a push runs them on one store, and `MANDATE_INCIDENTS=all` on every store. */
+const SLOW_ROWS: typeof ROWS = [
+  [
+    'consumer',
+    'every leader crashes, until one lasts a minute',
+    async (scene) => {
+      await scene.exports('mandate_election_state{election="consumer",state="vacant"} 1')
+      let leader = scene.replica('consumer-1', ['election'])
+      await scene.exports('leader="consumer-1"')
+      for (let crashes = 1; crashes <= 6; crashes++) {
+        expect(await scene.observer.get('/metrics')).toContain('_crash_looping{election="consumer"} 0')
+        await kill(leader)
+        leader = scene.replica(`consumer-${crashes + 1}`, ['election'])
+        await scene.exports(`leader="consumer-${crashes + 1}"`)
+      }
+      await scene.expectOfNamedObserver({ problems: [/has had 6 leaders in a row/], signs: ['crash loop'] })
+      await scene.expect(FINE)
+    },
+  ],
+]
+
+export function testIncidents(
+  title: string,
+  start: () => Promise<IncidentStore>,
+  { hasSlowRows = process.env['MANDATE_INCIDENTS'] === 'all' } = {},
+): void {
   describe(`incidents on ${title}`, () => {
     const stage = new Stage()
     const scenes: Scene[] = []
@@ -162,7 +187,25 @@ export function testIncidents(title: string, start: () => Promise<IncidentStore>
       await store.close()
     })
 
-    for (const [name, what, story] of ROWS)
+    it('the store is empty, as with a wrong prefix, and stays so after doctor', async () => {
+      const scene = sceneFor('absent')
+      await scene.expect({ problems: [/has no leader/], signs: ['election vacant'] }, { needsName: true })
+      await scene.stopReaders()
+      if (wholeStore === undefined) return
+      expect((await stage.finish(['doctor'], store.app)).stdout).toContain('a test election was won')
+      const { code, stdout } = await stage.finish(['status', '--check'], store.reader)
+      expect(code, stdout).toBe(store.hasPeers ? 0 : 1)
+      expect(stdout).not.toContain('mandate-doctor')
+      // The other observer may still show what it read before `doctor`.
+      const observer = new Observer(stage, store)
+      const verdict = store.hasPeers ? /<title>All fine: 3 peers/ : /<title>Nothing is stored: .* prefix/
+      await eventually(async () => expect(await observer.get('/ui')).toMatch(verdict))
+      expect(await observer.get('/ui')).toContain('readyz: ok')
+      expect(await observer.get('/metrics')).toMatch(/^mandate_observer_up 1$/m)
+      expect(await observer.get('/metrics')).not.toMatch(/^mandate_election/m)
+    })
+
+    for (const [name, what, story] of [...(hasSlowRows ? SLOW_ROWS : []), ...ROWS])
       it.concurrent(what, async ({ onTestFailed }) => {
         const scene = sceneFor(name)
         onTestFailed(() => console.error(scene.logs))

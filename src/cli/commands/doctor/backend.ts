@@ -9,7 +9,8 @@ import { ANSWER_LIMIT_MS, answerLimitOf, silence } from '../../diagnosis/read-on
 import { hasStatus } from '../../diagnosis/quorum-watch.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
-import { TEST_ELECTION, type Terms } from './test-election.ts'
+import { TEST_ELECTION } from '../../diagnosis/store-reader.ts'
+import type { Terms } from './test-election.ts'
 
 const HELD_ASK_MS = 1000
 const LONG_LEASE_FIX =

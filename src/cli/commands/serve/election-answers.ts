@@ -119,7 +119,7 @@ export class ElectionAnswers {
       try {
         for await (const state of election.observe({ signal })) {
           this.#view.observe(state)
-          this.#stored.sawState(state.type === 'led')
+          this.#stored.sawState(state)
           this.publish()
           // Only a pure observer reports here. A candidate reports its own failures, and the quorum watch reports those
           // of peers.

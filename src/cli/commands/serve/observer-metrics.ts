@@ -15,6 +15,14 @@ export function observerUp(name: string | undefined, isUp: boolean): MetricFamil
   ])
 }
 
+export function crashLooping(election: string, isLooping: boolean): MetricFamily {
+  return gauge(
+    'mandate_election_crash_looping',
+    '1 after six leaderships in a row of under a minute, until one has lasted a minute.',
+    [{ labels: { election }, value: isLooping ? 1 : 0 }],
+  )
+}
+
 /** `states` are those that get a series. */
 export function electionStates(
   elections: readonly { readonly name: string; readonly state: string }[],

@@ -10,7 +10,7 @@ import { answerWithin } from '../../../waiting/within.ts'
 import { shownName } from '../../config/election-name.ts'
 import { showListenAddress } from '../../config/listen-address.ts'
 import { electionHealth } from '../../diagnosis/problems.ts'
-import { canList, folded, hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
+import { canList, folded, isEmptyStore, PREFIX_HINT, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { WholeStore } from '../../diagnosis/store-reader.ts'
 import { reportSparingly } from '../../diagnosis/throttled-report.ts'
 import type { HttpAccess } from '../../http/access.ts'
@@ -102,8 +102,8 @@ export class StoreObserver {
       // Otherwise the backend would connect anew for each request.
       await this.#backend.start()
       const store = await reader.whole()
-      if (!this.#hasAnswered && store.cluster === null && store.elections.length === 0 && hasNoWork(store))
-        log.warn('observe', "the store is empty: check that the backend URL has the application's prefix")
+      if (!this.#hasAnswered && isEmptyStore({ ...store, ...folded(store.elections, store) }))
+        log.warn('observe', `the store is empty: ${PREFIX_HINT}`)
       if (store.hasMore && !this.#wasTruncated)
         log.warn('observe', 'the list of elections is truncated: observe by name what must not be missed')
       this.#wasTruncated = store.hasMore

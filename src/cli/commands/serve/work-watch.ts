@@ -1,12 +1,15 @@
 /** The jobs, spreads and other elections in the store of `serve` or `run`, for their dashboard and metrics. */
 import type { Backend } from '../../../contract/backend.ts'
+import type { ElectionState } from '../../../election/observe.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
+import { CrashLoopWatch } from '../../diagnosis/crash-loop.ts'
+import type { CrashLoop } from '../../diagnosis/crash-loop.ts'
 import { vanishedSpread } from '../../diagnosis/spread-reports.ts'
 import { hasNoWork, NO_WORK, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { StoredWork, WholeStore } from '../../diagnosis/store-reader.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
-import { observerUp, workMetrics } from './observer-metrics.ts'
+import { crashLooping, observerUp, workMetrics } from './observer-metrics.ts'
 
 /** Jobs that take over from a schedule lead its election for a moment at each tick, which makes no standing leader. */
 const STANDING_MS = 5000
@@ -27,6 +30,7 @@ export class WorkWatch {
   readonly #reader: StoreReader
   readonly #named: StoreWatch<StoredWork>
   readonly #listed: StoreWatch<Listed>
+  readonly #leaders: CrashLoopWatch
   /** What the name has been seen to stand for. An outage, or the end of all replicas, does not change that. */
   readonly #uses = new Set<'election' | 'command' | 'jobs' | 'spread'>()
   #standing: NodeJS.Timeout | undefined
@@ -35,6 +39,7 @@ export class WorkWatch {
     const { backend, answered, isObserver } = options
     this.#options = options
     this.#reader = new StoreReader(backend)
+    this.#leaders = new CrashLoopWatch(options.name)
     this.#named = new StoreWatch({
       read: () => this.#readNamed(),
       // An observer that has found nothing is usually waiting for the application to start.
@@ -58,8 +63,10 @@ export class WorkWatch {
   }
 
   /** Call it after each change of the election. */
-  sawState(isLed: boolean): void {
-    if (isLed) this.#standing ??= setTimeout(() => this.#uses.add('election'), STANDING_MS).unref()
+  sawState(state: ElectionState): void {
+    this.#leaders.observe(state, this.#options.backend.env.clock.monotonicMs())
+    if (state.type === 'led')
+      this.#standing ??= setTimeout(() => this.#uses.add('election'), STANDING_MS).unref()
     else {
       clearTimeout(this.#standing)
       this.#standing = undefined
@@ -71,7 +78,7 @@ export class WorkWatch {
     this.#named.look()
   }
 
-  overview(): Listed & Pick<Overview, 'isOutdated'> {
+  overview(): Listed & Pick<Overview, 'isOutdated' | 'crashLoop'> {
     const [named, listed] = [this.#named.look(), this.#listed.look()]
     const isOther = ({ name }: { readonly name: string }): boolean => name !== this.#options.name
     const { elections = [], jobs = [], spreads = [] } = listed.value ?? {}
@@ -80,6 +87,7 @@ export class WorkWatch {
       jobs: [...(named.value?.jobs ?? []), ...jobs.filter(isOther)],
       spreads: [...(named.value?.spreads ?? []), ...spreads.filter(isOther)],
       failures: named.value?.failures ?? [],
+      crashLoop: this.#crashLoop(),
       ...doubtsAbout(named, listed),
     }
   }
@@ -90,8 +98,15 @@ export class WorkWatch {
     const { value, at } = this.#named.look()
     return [
       observerUp(name, isConnected && value?.readFailure === null),
+      ...(this.expectsLeader ? [crashLooping(name, this.#crashLoop() !== undefined)] : []),
       ...workMetrics(value ?? NO_WORK, at),
     ]
+  }
+
+  /** Short leaderships are normal for jobs and crontab commands, and a candidate may belong to one of those. */
+  #crashLoop(): CrashLoop | undefined {
+    const { backend, isObserver } = this.#options
+    return isObserver && this.expectsLeader ? this.#leaders.at(backend.env.clock.monotonicMs()) : undefined
   }
 
   async #readNamed(): Promise<StoredWork> {

@@ -1,5 +1,6 @@
 /** What the dashboard shows. */
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
+import type { CrashLoop } from '../../diagnosis/crash-loop.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
 import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import type { ObservedLeadership } from './leader-history.ts'
@@ -11,6 +12,7 @@ export interface Overview extends Partial<StoredWork> {
   readonly name?: string | undefined
   /** True while the store has not been read for a while, as when the page has just been opened. */
   readonly isOutdated?: boolean
+  readonly crashLoop?: CrashLoop | undefined
   readonly elections: readonly (Pick<ElectionReport, 'name' | 'state' | 'leader'> & {
     /** Why the leader is unknown. */
     readonly reason: string | null

@@ -9,6 +9,14 @@ import { dashboardPage } from './page.ts'
 const healthy = { live: undefined, ready: undefined }
 const nothing: Overview = { at: 0, elections: [], cluster: null, leaderships: [] }
 
+function titleOf(overview: Partial<Overview>): string | undefined {
+  return /<title>(.*)</.exec(dashboardPage('serve', { ...nothing, ...overview }, healthy, null).body)?.[1]
+}
+
+function vacant(name: string): Overview['elections'] {
+  return [{ name, state: 'vacant', leader: null, reason: null, waiting: [] }]
+}
+
 function ledBy(id: string, token: string, heldMs: number | null = null): ObservedElection {
   return { name: 'billing', state: 'led', leader: { id, token }, heldMs }
 }
@@ -26,10 +34,23 @@ test('the page shows who leads, with which token and since when', () => {
 })
 
 test('the page gives no verdict on an outdated reading, and a bad one if the store cannot be read', () => {
-  const titleOf = (doubts: Partial<Overview>) =>
-    /<title>(.*)</.exec(dashboardPage('serve', { ...nothing, ...doubts }, healthy, null).body)?.[1]
   expect(titleOf({ isOutdated: true })).toBe('One moment: reading the store')
   expect(titleOf({ readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')
+})
+
+test('a store is neutral while it holds nothing but the election of doctor', () => {
+  expect(titleOf({ elections: vacant('mandate-doctor') })).toMatch(/^Nothing is stored: .* prefix$/)
+  expect(dashboardPage('serve', nothing, healthy, null).body).toContain('class="verdict quiet"')
+  expect(titleOf({ elections: vacant('billing') })).toBe('All fine: 1 election')
+})
+
+test('a crash loop explains a vacancy, and gives way to a report of the error or an outage', () => {
+  const crashLoop = { election: 'billing', leaderships: 6, replica: 'web-1' }
+  const looping = { name: 'billing', elections: vacant('billing'), crashLoop }
+  const failures = [{ election: 'billing', replica: 'web-1', error: 'no table', since: 0 }]
+  expect(titleOf(looping)).toBe('1 problem: billing keeps losing its leader')
+  expect(titleOf({ ...looping, failures })).toBe('1 problem: billing keeps failing')
+  expect(titleOf({ crashLoop, readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')
 })
 
 test('the page shows each peer with its role, its term and its lag', () => {

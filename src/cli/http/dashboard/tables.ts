@@ -50,8 +50,9 @@ function shareBar(percent: number | null): Cell {
   return percent === null ? '' : markup`<progress max="100" value="${percent}"></progress> ${percent}%`
 }
 
-export function electionTable({ elections, leaderships, failures = [], name: wanted, at }: Overview): Markup {
-  const failing = new Set(failures.map(({ election }) => election))
+export function electionTable(overview: Overview): Markup {
+  const { elections, leaderships, failures = [], crashLoop, name: wanted, at } = overview
+  const failing = new Set([...failures, crashLoop ?? []].flat().map(({ election }) => election))
   const isFailing = (election: Election): boolean =>
     failing.has(election.name) || isWrong(electionHealth(election, wanted))
   const sinceOf = ({ name, lease }: Election): Cell => {

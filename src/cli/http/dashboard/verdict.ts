@@ -2,6 +2,7 @@
 import { printable } from '../../../input/control-characters.ts'
 import { counted } from '../../diagnosis/problems.ts'
 import type { Problem } from '../../diagnosis/problems.ts'
+import { isEmptyStore, PREFIX_HINT } from '../../diagnosis/store-reader.ts'
 import { user } from './cells.ts'
 import { markup } from './markup.ts'
 import type { Markup } from './markup.ts'
@@ -22,6 +23,9 @@ export function verdictOn(overview: Overview, problems: readonly Problem[]): Ver
   // A page that is opened in the morning must not begin with the verdict of the evening.
   if (overview.isOutdated === true)
     return { tone: 'quiet', judgement: 'One moment', detail: 'reading the store', problems: [] }
+  // The application may be about to start, so this is no problem either.
+  if (problems.length === 0 && isEmptyStore(overview))
+    return { tone: 'quiet', judgement: 'Nothing is stored', detail: PREFIX_HINT, problems }
   if (problems.length === 0)
     return { tone: 'good', judgement: 'All fine', detail: contentsOf(overview), problems }
   const headlines = problems.slice(0, HEADLINES_MAX).map(({ headline }) => headline)
@@ -73,5 +77,5 @@ function contentsOf({ elections, jobs = [], spreads = [], cluster }: Overview): 
     leader === undefined ? some(elections.length, 'election') : `${leader} leads ${elections[0]?.name}`,
     some(cluster?.peers.length ?? 0, 'peer'),
   ]
-  return parts.filter((part) => part !== '').join(', ') || 'nothing is stored yet'
+  return parts.filter((part) => part !== '').join(', ')
 }

@@ -1,0 +1,60 @@
+import { expect, onTestFinished, test } from 'vitest'
+import { memory, memorySpace } from '../../../backends/memory.ts'
+import { Leader } from '../../../election/leader.ts'
+import { jobElection, listElection } from '../../../jobs/names.ts'
+import { emptyRecord } from '../../../jobs/stored-job.ts'
+import { prometheusText } from '../../../observability/prometheus-text.ts'
+import { deferred } from '../../../waiting/deferred.ts'
+import { WorkWatch } from './work-watch.ts'
+
+const COMMAND = { billing: emptyRecord('billing') }
+const JOBS = {
+  [listElection('billing')]: ['report'],
+  [jobElection('billing', 'report')]: emptyRecord('report'),
+}
+
+/** Returns a watch that has read these memos, and has then seen six short leaderships. */
+async function afterShortLeaderships(
+  memos: Record<string, unknown>,
+  isObserver: boolean,
+): Promise<WorkWatch> {
+  const backend = memory({ space: memorySpace() })
+  onTestFinished(() => backend.close())
+  for (const [name, value] of Object.entries(memos))
+    await backend.memo?.write(
+      name,
+      { from: null, to: JSON.stringify(value), token: 1n },
+      new AbortController(),
+    )
+  const read = deferred<void>()
+  const watch = new WorkWatch({ backend, name: 'billing', isObserver, answered: read.resolve })
+  watch.prepare()
+  await read.promise
+  watch.sawState({ type: 'vacant' })
+  for (let token = 1n; token <= 6n; token++) {
+    watch.sawState({ type: 'led', leader: new Leader({ id: 'web-1', token, metadata: {} }, 's') })
+    watch.sawState({ type: 'vacant' })
+  }
+  return watch
+}
+
+test('an observer of an election shows and exports a crash loop', async () => {
+  const watch = await afterShortLeaderships({}, true)
+  expect(watch.overview().crashLoop).toMatchObject({ leaderships: 6 })
+  expect(prometheusText(watch.metrics(true))).toContain(
+    'mandate_election_crash_looping{election="billing"} 1',
+  )
+})
+
+test.each([
+  ['a crontab command', COMMAND],
+  ['jobs', JOBS],
+])('an observer of %s does not judge short leaderships', async (_, memos) => {
+  const watch = await afterShortLeaderships(memos, true)
+  expect(watch.overview().crashLoop).toBeUndefined()
+  expect(prometheusText(watch.metrics(true))).not.toContain('crash_looping')
+})
+
+test('a candidate does not judge short leaderships', async () => {
+  expect((await afterShortLeaderships({}, false)).overview().crashLoop).toBeUndefined()
+})
