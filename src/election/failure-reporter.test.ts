@@ -139,7 +139,7 @@ describe('work that keeps failing', () => {
     const a = replica('a', [throws()], { isRefused: true })
     await a.untilStarts(15)
     expect(await read()).toBeUndefined()
-    expect(a.warnings).toEqual([expect.stringContaining('not in the Role')])
+    expect(a.warnings).toEqual([expect.stringMatching(/'outbox\.failure-report'.*not in the Role/)])
     expect(a.process.failures).toEqual([])
   })
 

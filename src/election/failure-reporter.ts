@@ -120,10 +120,12 @@ export class FailureReporter implements WorkListener {
       } catch (error) {
         if (isMandateError(error, 'CLOSED')) return
         if (!isTransient(error)) pauseMs = AFTER_REFUSAL_MS
-        if (isMandateError(error, 'FORBIDDEN'))
+        if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED')) {
+          const missing = `permissions on the election '${failureElectionName(this.#reporter.name)}'`
           this.#reporter.advise(
-            `\`mandate status\` cannot show that the work keeps failing: ${messageOf(error)}`,
+            `without ${missing}, \`mandate status\` cannot show that the work keeps failing: ${messageOf(error)}`,
           )
+        }
       }
       await pauseAtMost(this.#clock, pauseMs, signal)
     }

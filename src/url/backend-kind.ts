@@ -54,6 +54,8 @@ export interface DoctorSupport<Description> {
   ): Promise<{ readonly name: string; readonly pem: string | undefined }>
   /** Returns the description without the side effects of leading, which a test election must not have. */
   forTest?(description: Description): Description
+  /** The request that shows whether permissions cover an election that may not exist yet. @default 'read' */
+  readonly permissionProbe?: 'read' | 'campaign'
   /** Names an election to read instead, if winning the election `test` would disturb the job. */
   electionToRead?(description: Description, test: string): string | undefined
 }

@@ -47,6 +47,8 @@ export const zookeeperKind: BackendKind<ZooKeeperDescription> = {
       const { zookeeperFacts } = await import('../backends/zookeeper/facts.ts')
       return tls === undefined ? zookeeperFacts(server, signal) : {}
     },
+    // An absent znode has no ACL, so everybody can read that its election is vacant.
+    permissionProbe: 'campaign',
     cluster: {
       withOnly: (description, server) => ({ ...description, servers: [server] }),
       setting: 'the lines server.N',

@@ -1,3 +1,4 @@
+import { namingKeys } from '../../clients/etcd/refusals.ts'
 import { MandateError } from '../../errors.ts'
 import type { ObserveEvents } from '../../contract/backend.ts'
 import { LeaderNews } from '../../runtime/leader-updates.ts'
@@ -33,7 +34,7 @@ export function observeQueue(
           )
         else news.led(leaderIn(first, options.tokenBase))
       },
-      unknown: (cause) => news.unknown(cause),
+      unknown: (cause) => news.unknown(namingKeys(cause, key)),
     },
   )
 }

@@ -2,7 +2,7 @@
  * Translates etcd's errors. They are recognised by their text, which is the same in gRPC, in the JSON gateway and in
  * the reason of a cancelled watch (etcd `api/v3rpc/rpctypes/error.go`).
  */
-import { MandateError } from '../../errors.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
 
 export type EtcdRefusal =
   /**
@@ -61,9 +61,17 @@ function namedCertificate(said: string): MandateError<'UNAUTHORIZED'> {
   return new MandateError('UNAUTHORIZED', message, { reason: said })
 }
 
-function forbidden(said: string): MandateError<'FORBIDDEN'> {
-  const fix =
-    'grant the user read and write on PREFIX/NAME/, for a schedule also on PREFIX/.mandate/NAME, and for a guard on the keys that it writes, with `etcdctl role grant-permission --prefix`'
+/** etcd does not say which key it has denied, so this adds the prefix of the election. Other errors stay as they are. */
+export function namingKeys(error: unknown, electionPrefix: string): unknown {
+  if (!isMandateError(error, 'FORBIDDEN')) return error
+  return forbidden(error.details.reason, `${electionPrefix} (an observer needs only read)`)
+}
+
+const ANY_KEYS =
+  'PREFIX/NAME/, for a schedule also on PREFIX/.mandate/NAME, and for a guard on the keys that it writes'
+
+function forbidden(said: string, keys = ANY_KEYS): MandateError<'FORBIDDEN'> {
+  const fix = `grant the user read and write on ${keys}, with \`etcdctl role grant-permission --prefix\``
   return new MandateError(
     'FORBIDDEN',
     `etcd denied the request: ${said}; ${fix}`,

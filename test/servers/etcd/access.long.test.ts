@@ -4,6 +4,7 @@ import type { BackgroundFailure } from '../../../src/contract/backend.ts'
 import { etcd, type EtcdOptions } from '../../../src/backends/etcd.ts'
 import { isMandateError } from '../../../src/errors.ts'
 import { createElection, type Election } from '../../../src/index.ts'
+import { Stage, until } from '../../cli/processes.ts'
 import { eventually, refusal } from '../../integration/loopback.ts'
 import { pemsOf, selfSigned } from '../certificates.ts'
 import { EtcdEnsemble, type EtcdOptions as ServerOptions } from '../etcd.ts'
@@ -75,6 +76,32 @@ describe('users', () => {
     await leadership.resign()
     const again = await election.campaign()
     expect(again.token).toBeGreaterThan(leadership.token)
+  })
+
+  it('the log and doctor name the keys of a failure report that the role excludes', async () => {
+    const servers = await withUsers()
+    const stage = new Stage()
+    onTestFinished(() => stage.close())
+    stage.env = {
+      MANDATE_BACKEND: `etcd://${servers.first.address}?user=app&ttl=20s`,
+      MANDATE_ETCD_PASSWORD: 'app-pass',
+    }
+    const advice = 'read and write on billing.failure-report/'
+    const { stdout } = await stage.finish(['doctor', 'billing'])
+    expect(stdout).toMatch(/^failure report +ok +warning/m)
+    expect(stdout).toContain(advice)
+    const replica = stage.start(['run', 'billing', '--restart', 'always', '--', 'false'])
+    await until(
+      () => replica.stderr.includes(advice),
+      'the advice',
+      () => replica.stderr,
+    )
+    await servers.etcdctl(
+      ...'--user root:root-pass role grant-permission app --prefix=true readwrite billing.failure-report/'.split(
+        ' ',
+      ),
+    )
+    expect((await stage.finish(['doctor', 'billing'])).stdout).not.toContain('failure report')
   })
 
   it('leader and candidate log in when access control is switched on under them', async () => {

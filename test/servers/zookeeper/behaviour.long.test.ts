@@ -12,6 +12,7 @@ import { zookeeper, type ZooKeeperOptions } from '../../../src/backends/zookeepe
 import { isZooKeeperError } from '../../../src/clients/zookeeper/error-codes.ts'
 import { ownPath } from '../../../src/clients/zookeeper/layout.ts'
 import { createElection, isMandateError, type MandateError } from '../../../src/index.ts'
+import { Stage } from '../../cli/processes.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { selfSigned } from '../certificates.ts'
 import { FaultProxy } from '../proxy.ts'
@@ -115,6 +116,28 @@ describe('rights', () => {
     expect(wrong.message).not.toContain('secret')
     const right = await electionOn(backendOn({ chroot: '/closed', auth: root }), 'a').campaign()
     expect(right.isValid()).toBe(true)
+  })
+
+  it('that are missing for the failure report are named by the log and by doctor', async () => {
+    const [client, stage] = [await bareClient(servers.addresses, { auth: root }), new Stage()]
+    onTestFinished(() => (client.close(), stage.close()))
+    const create = (path: string, acl: typeof onlyRoot | typeof openAcl) =>
+      client.create(path, Buffer.alloc(0), { mode: 'persistent', acl })
+    await create('/narrow', onlyRoot)
+    for (const parent of ['.mandate', 'billing']) await create(`/narrow/${parent}`, openAcl)
+    stage.env = { MANDATE_BACKEND: `zk://${servers.first.address}/narrow`, MANDATE_ZOOKEEPER_AUTH: 'app:app' }
+    const doctor = async () => (await stage.finish(['doctor', 'billing'])).stdout
+    expect(await doctor()).toMatch(/^failure report +ok +warning[^]*\/narrow\/billing\.failure-report/m)
+
+    const warnings: string[] = []
+    const logger = { info: () => undefined, warn: (line: string) => void warnings.push(line) }
+    const election = createElection({ name: 'billing', backend: backendOn({ chroot: '/narrow' }), logger })
+    void election.lead(() => Promise.reject(new Error('no table')), { onError: () => 'retry' })
+    await expect.poll(() => warnings.join()).toContain('/narrow/billing.failure-report')
+    await election.close()
+
+    await create('/narrow/billing.failure-report', openAcl)
+    expect(await doctor()).not.toContain('failure report')
   })
 
   it('that are missing for an observer are asked for again', async () => {

@@ -25,8 +25,10 @@ import { certificates } from './certificates.ts'
 import { failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import { endpoints } from './endpoints.ts'
+import { failureReportCheck } from './failure-report.ts'
 import { clock, descriptors, diskSpace, drained, fsyncTime, storedLog } from './machine.ts'
 import { electionToRead, forDoctor, termsOf, type Terms } from './test-election.ts'
+import { backendKind } from '../../../url/kinds.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 const REFUSED_TERMS_FIX =
@@ -96,16 +98,18 @@ async function backendChecks(
       // This runs before the test election, because closing that election closes the connections.
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
-      const checks = [
-        await elects(
-          backend,
-          name ?? electionToRead(description),
-          await askedServers(context),
-          () => last,
-          terms,
-        ).catch((error: unknown) => failed('settings', error, REFUSED_TERMS_FIX)),
-        ...(ofCluster?.checks ?? []),
-      ]
+      const elected = await elects(
+        backend,
+        name ?? electionToRead(description),
+        await askedServers(context),
+        () => last,
+        terms,
+      ).catch((error: unknown) => failed('settings', error, REFUSED_TERMS_FIX))
+      const ofReport =
+        name !== undefined && elected.ok
+          ? await failureReportCheck(backend, name, backendKind(description)?.doctor?.permissionProbe)
+          : undefined
+      const checks = [elected, ofReport ?? [], ofCluster?.checks ?? []].flat()
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
       const peer =
