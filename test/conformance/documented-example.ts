@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 
 const root = new URL('../../', import.meta.url)
@@ -25,11 +25,14 @@ async function importWithSources<Exports>(name: string, code: string): Promise<E
   const folder = new URL(`.cache/examples/`, root)
   mkdirSync(folder, { recursive: true })
   const file = fileURLToPath(new URL(`${name.replaceAll(/\W+/g, '-')}.ts`, folder))
-  const sourceOf = (entry = ''): string =>
-    JSON.stringify(fileURLToPath(new URL(`src${entry}/index.ts`, root)))
   writeFileSync(
     file,
-    code.replaceAll(/'mandate(\/(?:jobs|testing))?'/g, (_, entry?: string) => sourceOf(entry)),
+    code.replaceAll(/'mandate(\/\w+)?'/g, (_, entry?: string) => JSON.stringify(sourceOf(entry))),
   )
   return (await import(/* @vite-ignore */ file)) as Exports
+}
+
+function sourceOf(entry = ''): string {
+  const backend = new URL(`src/backends${entry}.ts`, root)
+  return fileURLToPath(existsSync(backend) ? backend : new URL(`src${entry}/index.ts`, root))
 }

@@ -79,7 +79,9 @@ export function checkDatabase(
 function hintFor(database: unknown): string {
   if (typeof database === 'string') return `; ${URL_RULES}`
   if (database instanceof URL) return '; this is a URL object: give its `href`'
-  return database instanceof Promise ? '; this is a promise: await it first' : ''
+  if (database instanceof Promise) return '; this is a promise: await it first'
+  const isOrm = ['transaction', '$transaction'].some((member) => member in Object(database))
+  return isOrm ? '; this is an ORM: see "A connection from Knex or TypeORM" in docs/guides/replacing.md' : ''
 }
 
 export interface TableEnv {

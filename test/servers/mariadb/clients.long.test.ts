@@ -1,7 +1,10 @@
 /** The clients of applications, and other uses of them beside an election. */
+import knex from 'knex'
 import { createPool as createPoolWithCallbacks } from 'mysql2'
 import { createConnection, createPool } from 'mysql2/promise'
 import type { Connection, RowDataPacket } from 'mysql2/promise'
+import { DataSource } from 'typeorm'
+import type { MysqlDriver } from 'typeorm/driver/mysql/MysqlDriver.js'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { BackgroundFailure } from '../../../src/contract/backend.ts'
 import { mysql, mysqlSchema } from '../../../src/backends/mysql.ts'
@@ -65,6 +68,16 @@ const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatab
     const pool = createPoolWithCallbacks({ uri: url, connectionLimit: 4 })
     ending.push(() => pool.promise().end())
     return pool
+  },
+  'a pool with the settings of Knex': () => {
+    const pool = createPoolWithCallbacks(knex({ client: 'mysql2', connection: url }).client.config.connection)
+    ending.push(() => pool.promise().end())
+    return pool
+  },
+  'the pool of TypeORM': async () => {
+    const dataSource = await new DataSource({ type: 'mariadb', url }).initialize()
+    ending.push(() => dataSource.destroy())
+    return (dataSource.driver as MysqlDriver).pool
   },
 }
 

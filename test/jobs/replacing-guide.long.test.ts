@@ -1,0 +1,52 @@
+/** Runs the recipes for jobs in docs/guides/replacing.md. The others run on real servers, see `testRecipes`. */
+import { expect, it, vi } from 'vitest'
+import type { Backend } from '../../src/index.ts'
+import { createJobs, type Jobs } from '../../src/jobs/index.ts'
+import { testCluster } from '../../src/testing/index.ts'
+import { documentedExample } from '../conformance/documented-example.ts'
+
+const HOUR_MS = 3_600_000
+
+const { startCleanup } = await documentedExample<{
+  startCleanup: (backend: Backend, intervalMs: number, cleanUp: () => unknown) => Jobs
+}>('guides/replacing', '## A timer')
+const { applySetting } = await documentedExample<{
+  applySetting: (jobs: Jobs, expression: string | undefined, prune: () => unknown) => Promise<void>
+}>('guides/replacing', '## A job that users switch off')
+
+const newCluster = () => testCluster({ now: new Date('2027-03-01T02:30:00Z'), leaseMs: HOUR_MS })
+
+it('a daily timer runs at once and then daily, although both replicas are replaced every 20 hours', async () => {
+  const cluster = newCluster()
+  const cleanUp = vi.fn()
+  const runsAfterDeploy = []
+  for (const release of [1, 2, 3]) {
+    const replicas = ['a', 'b'].map((id) =>
+      startCleanup(cluster.process(`${id}${release}`).backend, 24 * HOUR_MS, cleanUp),
+    )
+    await cluster.advance(20 * HOUR_MS)
+    await cluster.run(Promise.all(replicas.map((jobs) => jobs.close())))
+    runsAfterDeploy.push(cleanUp.mock.calls.length)
+  }
+  expect(runsAfterDeploy).toEqual([1, 2, 3])
+})
+
+it('a job that was switched off for two nights starts with its next tick, and reports no missed one', async () => {
+  const cluster = newCluster()
+  const processes = ['a', 'b'].map((id) => cluster.process(id))
+  const replicas = processes.map(({ backend }) => createJobs({ name: 'jobs', backend, logger: false }))
+  const prune = vi.fn()
+  const runsWith = async (expression: string | undefined, hours: number): Promise<number> => {
+    prune.mockClear()
+    await cluster.run(Promise.all(replicas.map((jobs) => applySetting(jobs, expression, prune))))
+    await cluster.advance(hours * HOUR_MS)
+    return prune.mock.calls.length
+  }
+
+  expect(await runsWith('0 3 * * *', 1)).toBe(1)
+  expect(await runsWith(undefined, 48)).toBe(0)
+  expect(await runsWith('0 3 * * *', 23)).toBe(0)
+  expect(await runsWith('0 3 * * *', 1)).toBe(1)
+  expect(processes.flatMap(({ failures }) => failures)).toEqual([])
+  await cluster.run(Promise.all(replicas.map((jobs) => jobs.close())))
+})

@@ -1,0 +1,52 @@
+import { drizzle } from 'drizzle-orm/node-postgres'
+import knex, { type Knex } from 'knex'
+import { Kysely, PostgresDialect } from 'kysely'
+import { Pool } from 'pg'
+import { Sequelize } from 'sequelize'
+import { DataSource } from 'typeorm'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { postgres } from '../../../src/backends/postgres.ts'
+import { createElection, type Backend } from '../../../src/index.ts'
+import { documentedExample } from '../../conformance/documented-example.ts'
+import { PostgresServer } from '../postgres.ts'
+import { testRecipes } from '../recipes.ts'
+
+const { fromKnex, fromTypeOrm } = await documentedExample<{
+  fromKnex: (db: Knex) => Backend
+  fromTypeOrm: (dataSource: DataSource) => Backend
+}>('guides/replacing', '## A connection from Knex or TypeORM')
+
+let server: PostgresServer
+
+beforeAll(async () => {
+  server = await PostgresServer.start()
+})
+afterAll(() => server.close())
+
+testRecipes(() => postgres({ database: server.url, onBackgroundFailure: () => undefined }))
+
+it('the connections from Knex and TypeORM share an election', async () => {
+  const db = knex({ client: 'pg', connection: server.url })
+  const dataSource = await new DataSource({ type: 'postgres', url: server.url }).initialize()
+  const leader = createElection({ name: 'billing', backend: fromKnex(db) })
+  const rival = createElection({ name: 'billing', backend: fromTypeOrm(dataSource) })
+  onTestFinished(async () => {
+    await Promise.all([leader.close(), rival.close(), db.destroy(), dataSource.destroy()])
+  })
+  await leader.campaign()
+  expect(await rival.tryLead(() => 'led')).toMatchObject({ ran: false })
+  await leader.close()
+  expect(await rival.tryLead(() => 'led')).toMatchObject({ ran: true })
+})
+
+it.each(
+  Object.entries({
+    Drizzle: () => drizzle(new Pool()),
+    Knex: () => knex({ client: 'pg' }),
+    Kysely: () => new Kysely({ dialect: new PostgresDialect({ pool: new Pool() }) }),
+    Sequelize: () => new Sequelize(server.url),
+    TypeORM: () => new DataSource({ type: 'postgres', url: server.url }),
+  }),
+)("%s's own object is refused with a pointer to the recipe", (_orm, create) => {
+  expect(() => postgres({ database: create() as never })).toThrow('docs/guides/replacing.md')
+})
