@@ -115,6 +115,14 @@ describe('a tick', () => {
       { givenUp: [{ tick: TICK, reason: 'unreachable' }], record: ended('tick', 'b', SUCCESS), view: 'read' },
       'rest',
     ],
+    'is not called missed after one read, because its start may be on its way': [
+      { asked: asked(TICK, 105_000), view: 'read' },
+      'campaign, look at 120',
+    ],
+    'is missed without the election if a later read shows no start either': [
+      { givenUp: [{ tick: TICK, reason: 'late', verdictAtMs: 110_000 }], view: 'read' },
+      'report late, campaign',
+    ],
     'gives way to a later one, and is looked up at once': [
       { asked: [...asked(), ...asked(200_000)], nowMs: 200_000, view: 'remembered' },
       'campaign, look at 200',

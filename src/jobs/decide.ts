@@ -79,9 +79,8 @@ function noteGuess(draft: Draft): Draft {
 /** Keeps at most one of the ticks that this replica has asked for, and accounts for the others. */
 function reviewTicks(before: Draft): Draft {
   const { asked, givenUp } = before.pending
-  let draft: Draft = { ...before, pending: { ...before.pending, asked: [], givenUp: [] } }
-  for (const { tick, reason } of givenUp) draft = giveUp(draft, tick, reason)
-  return asked.toSorted((a, b) => b.tick - a.tick).reduce(reviewTick, draft)
+  const draft: Draft = { ...before, pending: { ...before.pending, asked: [], givenUp: [] } }
+  return asked.toSorted((a, b) => b.tick - a.tick).reduce(reviewTick, givenUp.reduce(giveUp, draft))
 }
 
 function reviewTick(draft: Draft, asked: AskedTick): Draft {
@@ -90,11 +89,11 @@ function reviewTick(draft: Draft, asked: AskedTick): Draft {
   const state = runState(draft, { kind: 'tick', tick })
   const isSpent = state === 'over' || (state === 'running' && !settings.repeats && settings.retries === 0)
   if (isSpent) return skip(draft, tick, 'superseded')
-  if (pending.asked.length > 0) return giveUp(draft, tick, 'superseded')
+  if (pending.asked.length > 0) return giveUp(draft, { tick, reason: 'superseded' })
   // An old copy of the controls may not show that a pause has ended.
   const isCurrent = view === 'held' || view === 'read'
   if (isCurrent && state === 'new' && isPaused(draft, tick)) return skip(draft, tick, 'superseded')
-  if (view !== 'remembered' && isLate(draft, asked)) return giveUp(draft, tick, 'late')
+  if (view !== 'remembered' && isLate(draft, asked)) return giveUp(draft, { tick, reason: 'late' })
   return { ...draft, pending: { ...pending, asked: [asked] } }
 }
 
@@ -135,11 +134,13 @@ function dueRun(facts: Facts): RunId | undefined {
 
 function nextLook(facts: Facts): number {
   const { pending, nowMs } = facts
-  if (pending.givenUp.some(({ reason }) => reason === 'superseded')) return nowMs
+  const unread = pending.givenUp.filter(({ verdictAtMs }) => verdictAtMs === undefined)
+  if (unread.some(({ reason }) => reason === 'superseded')) return nowMs
   // Nobody holds the election while a retry waits, so that any replica can take it.
   const times = nextRuns(facts).map((run) => dueAt(facts, run))
   // The winner keeps the election for its whole run, so the others learn of the start from the record.
   for (const { askedAtMs, deadline } of pending.asked) times.push(deadline, backOff(askedAtMs, nowMs))
+  times.push(...pending.givenUp.flatMap(({ verdictAtMs }) => verdictAtMs ?? []))
   const { seenAtMs = -Infinity } = pending.guess ?? {}
   if (nowMs - seenAtMs < GUESS_WATCHED_MS) times.push(backOff(seenAtMs, nowMs))
   return Math.min(...times.filter((atMs) => atMs > nowMs))

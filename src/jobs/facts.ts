@@ -36,7 +36,7 @@ export interface Pending {
   /** The ticks that it still wants to run. A decision keeps only the latest, so a slow job builds up no backlog. */
   readonly asked: readonly AskedTick[]
   /** The ticks that it has given up. Only a fresh record can show whether another replica has run them. */
-  readonly givenUp: readonly { readonly tick: number; readonly reason: 'superseded' | 'unreachable' }[]
+  readonly givenUp: readonly GivenUpTick[]
   /** The ticks that did not run. The missed ones have been reported. */
   readonly skipped: readonly { readonly tick: number; readonly as: 'missed' | 'paused' }[]
   /** The starts that it may have recorded, although it never called the work. */
@@ -59,6 +59,13 @@ export interface AskedTick {
   readonly askedAtMs: number
   /** The first attempt may not begin after this time. */
   readonly deadline: number
+}
+
+export interface GivenUpTick {
+  readonly tick: number
+  readonly reason: 'late' | 'superseded' | 'unreachable'
+  /** A read has shown no start, but one may have been on its way. From this time on, a read settles it. */
+  readonly verdictAtMs?: number
 }
 
 export interface UnwrittenEnd {

@@ -1,9 +1,11 @@
 /** The part of `decide()` that accounts for the ticks that did not run. Each is either paused, or reported as missed. */
 import { activePause, wasPaused } from './controls.ts'
-import type { Draft, Facts, MissReason, Report } from './facts.ts'
+import type { Draft, Facts, GivenUpTick, MissReason, Report } from './facts.ts'
 import { accountedTick, hasBegun, withMissed, withPaused, type StoredJob } from './stored-job.ts'
 
 const KEPT_MAX = 1000
+/** How long even a slow store may take to show a start. It is twice the time for which a write is repeated. */
+const START_WRITTEN_MS = 10_000
 /** No ordinary clock skew explains a recorded tick that is this far ahead. */
 const SKEW_MAX_MS = 3_600_000
 
@@ -17,13 +19,19 @@ export function isPaused({ record, controls, timetable, settings }: Facts, tick:
   return wasPaused(controls, tick, Math.min(deadline, timetable.next(tick)))
 }
 
-/** This replica will not begin `tick`. Another one may have, so the verdict waits for a fresh record. */
-export function giveUp(draft: Draft, tick: number, why: MissReason): Draft {
-  const { view, pending } = draft
-  if (view === 'held' || view === 'read') return skip(draft, tick, why)
-  const reason = view === 'remembered' && why === 'superseded' ? why : 'unreachable'
-  const givenUp = [...pending.givenUp, { tick, reason } as const].slice(-KEPT_MAX)
-  return { ...draft, pending: { ...pending, givenUp } }
+/**
+ * This replica will not begin the tick. Another one may have, or may be writing its start right now. So the verdict waits
+ * for the election, for a record that has reached the tick, or for a second read some time after the first.
+ */
+export function giveUp(draft: Draft, given: GivenUpTick): Draft {
+  const { view, record, pending, nowMs } = draft
+  const { tick, reason, verdictAtMs = nowMs + START_WRITTEN_MS } = given
+  const isSettled = !isUnaccounted(tick, record) || nowMs >= verdictAtMs
+  if (view === 'held' || (view === 'read' && isSettled)) return skip(draft, tick, reason)
+  let kept = given
+  if (view === 'read') kept = { ...given, verdictAtMs }
+  if (view === 'unreadable' && given.verdictAtMs === undefined) kept = { tick, reason: 'unreachable' }
+  return { ...draft, pending: { ...pending, givenUp: [...pending.givenUp, kept].slice(-KEPT_MAX) } }
 }
 
 /** Counts `tick` as paused or missed, but only if the record shows that nobody has begun it. */

@@ -1,5 +1,6 @@
 import { expect, test, vi } from 'vitest'
 import type { CronOptions } from '../../src/jobs/index.ts'
+import { pause } from '../../src/waiting/pause.ts'
 import { playFleet } from './faulty-fleet.ts'
 import { DAY_MS, passUntil, THREE } from './nightly.ts'
 import { HOUR_MS, MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
@@ -205,4 +206,19 @@ test('a seed of the fault test breaks no rule, and plays the same twice', async 
   const verdict = await playFleet(0, 40)
   expect(verdict.violations).toEqual([])
   expect(await playFleet(0, 40)).toEqual(verdict)
+})
+
+test('a tick is not reported as missed while a slow store is recording its start', async () => {
+  const world = testWorld()
+  const [a, b] = ['a', 'b'].map((id) => world.start(id)) as [Replica, Replica]
+  for (const replica of [a, b]) replica.jobs.cron('sync', '*/2 * * * * *', replica.work())
+  await world.pass(1000)
+  world.space.delayReplies(b.backend, 10)
+  const { write } = a.backend.memo!
+  vi.spyOn(a.backend.memo!, 'write').mockImplementationOnce((...request) =>
+    pause(world.clock, 2500).then(() => write(...request)),
+  )
+  await world.pass(20_000)
+  expect(world.runs[0]).toMatchObject({ replica: 'a', tick: START + 2000, atMs: START + 4500 })
+  expect(world.failures).toEqual([])
 })

@@ -68,7 +68,7 @@ describe('work that hangs', () => {
     const world = testWorld({ wallMs: START - 1000 })
     const a = world.start('a')
     a.jobs.cron('sync all', '*/10 * * * * *', hanging(a))
-    await passUntil(world, START + 21_000)
+    await passUntil(world, START + 31_000)
     expect(world.failures.map(String)).toEqual([
       expect.stringMatching(
         /the run of 2027-01-01T00:00:00.000Z is still going on 'a'.*job cancel jobs 'sync all'$/,
