@@ -5,7 +5,7 @@
  */
 import type { Backend, Guarantee, Metadata } from '../contract/backend.ts'
 import { failureElectionName } from '../contract/failure-names.ts'
-import { errorInMetadata } from '../input/stored-error.ts'
+import { errorInMetadata, hideMetadataSecrets } from '../input/stored-error.ts'
 import { createElection, type Election } from './election.ts'
 import type { LeaderOf } from './leader.ts'
 
@@ -33,7 +33,7 @@ export function failureReportOf(leader: {
 }): FailureReport | undefined {
   const { failingSince = '', error } = leader.metadata
   if (error === undefined || !/^\d{1,15}$/.test(failingSince)) return undefined
-  return { replica: leader.id, error, since: Number(failingSince) }
+  return { replica: leader.id, error: hideMetadataSecrets(error), since: Number(failingSince) }
 }
 
 /**

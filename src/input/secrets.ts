@@ -69,8 +69,8 @@ const redisLogin = /\b(rediss?:\/\/)(?![^\s@]{0,500}\?[\w-]+=)[^\s:@]{1,500}@/gi
  */
 const zookeeperLogin =
   /(?<![\w-])(digest:(?!\d+,)[^\s:"]{1,200}:).+?(?=(?<!\\)['"](?:[:,;.)]?(?:\s|$)|,"|[}\]])|$)/gm
-/** In a sentence such as "Basic authentication is required", the next word is no secret. */
-const httpLogin = /\b(bearer|basic) +(?!(?:authentication|authorization|credentials)\b)[\w.~+/=-]{8,}/gi
+const httpLogin = /\b(authorization["']?: ?["']?)?(bearer|basic) +([\w.~+/=-]{8,})/gi
+const ordinaryWord = /^[A-Z]?[a-z]{1,19}\.?$/
 /** Shorter values of secret variables are not hidden, because they may be ordinary words in a message. */
 const secretLengthMin = 8
 
@@ -90,15 +90,41 @@ export function hideSecrets(
     .replace(loginAnywhere, `$1${hidden}@`)
     .replace(redisLogin, `$1${hidden}@`)
     .replace(zookeeperLogin, `$1${hidden}`)
-    .replace(httpLogin, `$1 ${hidden}`)
+    .replace(httpLogin, (all, header: string | undefined, scheme: string, value: string) =>
+      header === undefined && isProse(scheme, value) ? all : `${header ?? ''}${scheme} ${hidden}`,
+    )
   return hideSettings(hiding).replace(unusualLogin, `$1${hidden}@`)
+}
+
+/** Whether the scheme is just a word of a sentence, as in "Basic validation failed" or "Basic PostgreSQL checks". */
+function isProse(scheme: string, next: string): boolean {
+  if (scheme.toLowerCase() === 'bearer') return ordinaryWord.test(next)
+  const isLogin = /^[ -~]*:[ -~]*$/.test(Buffer.from(next.slice(0, 100), 'base64').toString('latin1'))
+  return /^[a-z/-]{1,24}\.?$/i.test(next) && !isLogin
+}
+
+/** Git hosts and many APIs take a token in place of the user name. */
+const tokenAsUser = /\b(https?:\/\/)[^\s:@/?#'"]{1,500}(?::|:x-oauth-basic)?@/gi
+const keyHeader =
+  /(?<![\w-])((authorization|apikey|[\w-]{1,60}-(?:key|token|secret)): ?(?:(?:bearer|basic|token|apikey|bot) +)?)([\w.~+/=:-]+)/gi
+
+/**
+ * Hides API keys in URLs and headers. `hideSecrets` leaves them alone, because it also judges the user's settings, in
+ * which the same shapes are harmless.
+ */
+export function hideApiKeys(text: string): string {
+  return text
+    .replace(tokenAsUser, `$1${hidden}@`)
+    .replace(keyHeader, (all, start: string, name: string, value: string) =>
+      isSecretName(name) && !ordinaryWord.test(value) ? start + hidden : all,
+    )
 }
 
 const loginAtEnd = new RegExp(String.raw`(${login})(?!\d{1,5}\W)[^\s@]{1,500}$`, 'i')
 
-/** For an error read from the store. Releases up to 0.4.0 hid nothing, and may have cut it off within a password. */
-export function hideStoredSecrets(text: string): string {
-  return hideSecrets(text).replace(loginAtEnd, `$1${hidden}`)
+/** Hides a URL's password at the end of a text that was cut off before the `@`. */
+export function hideCutOffPassword(text: string): string {
+  return text.replace(loginAtEnd, `$1${hidden}`)
 }
 
 /** Hides the values of secret settings. Settings may be nested, as in `options=password=x`. */

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
-import { hideStoredSecrets } from './secrets.ts'
-import { errorInMetadata, storedError } from './stored-error.ts'
+import { errorInMetadata, hideMetadataSecrets, hideStoredSecrets, storedError } from './stored-error.ts'
 
 const query = new Error(`Failed query: insert into ${'"column", '.repeat(200)}\nparams: 1`, {
   cause: new Error('duplicate key value violates unique constraint'),
@@ -12,8 +11,8 @@ test('a short message is stored as it is', () => {
 })
 
 test('a password is hidden wherever the cut falls', () => {
-  const error = new Error('Command failed: pg_dump postgres://shop:Hunter2Secret@db/shop')
-  expect(storedError(error)).toBe('Command failed: pg_dump postgres://shop:***@db/shop')
+  const error = new Error('cannot reach postgres://shop:Hunter2Secret@db/shop')
+  expect(storedError(error)).toBe('cannot reach postgres://shop:***@db/shop')
   for (let length = 1; length < 70; length++) expect(storedError(error, length)).not.toContain('Hu')
   expect(storedError(new Error('backup failed', { cause: error }))).not.toContain('Hu')
 })
@@ -51,3 +50,71 @@ test('a password that an older release stored is hidden, even if its cut removed
   for (const text of ['cannot reach http://api:8080', 'cannot reach http://api:8080.', 'GET http://api:80…'])
     expect(hideStoredSecrets(text)).toBe(text)
 })
+
+test.each([
+  ['mysqldump -h db -pHunter2 shop\naccess denied\n', 'mysqldump ***\naccess denied\n'],
+  ['/usr/bin/curl -u admin:Hunter2 https://h', '/usr/bin/curl ***'],
+  ["MYSQL_PWD='a Hunter2' TOKEN=$(echo Hunter2) mysqldump\nfailed", 'mysqldump ***\nfailed'],
+  ['mongodump \\\n  --password Hunter2\nfailed', 'mongodump ***\nfailed'],
+  ["curl -d '{\n  a: 1\n}' -u a:Hunter2\nfailed", 'curl ***\nfailed'],
+  ['backup --key Hunter2; caused by: no space', 'backup ***; caused by: no space'],
+  ["KEY='a Hunter…", '***'],
+  ['./backup\nno space', './backup\nno space'],
+])('a failed command keeps only its name and output, in new and old records: %j', (line, kept) => {
+  const [thrown, stored] = [`Command failed: ${line}`, `Command failed: ${kept}`]
+  expect(storedError(new Error(thrown))).toBe(stored)
+  expect(storedError(new Error('backup failed', { cause: new Error(thrown) }))).toBe(
+    `backup failed; caused by: ${stored}`,
+  )
+  for (const text of [thrown, stored]) {
+    expect(hideStoredSecrets(text)).toBe(stored)
+    expect(hideMetadataSecrets(text.replaceAll('\n', '\\n'))).toBe(stored.replaceAll('\n', '\\n'))
+  }
+})
+
+test.each([
+  ['exec()', { cmd: 'set -e\nbackup --key Hunter2' }],
+  ['execSync()', { stderr: Buffer.from('no space\n') }],
+])('every line of a script that %s ran is hidden, also in a wrapper that repeats it', (_, fields) => {
+  const cause = Object.assign(new Error('Command failed: set -e\nbackup --key Hunter2\nno space\n'), fields)
+  expect(storedError(new Error(`nightly: ${cause.message}`, { cause }))).toBe(
+    'nightly: Command failed: set ***\nno space\n',
+  )
+})
+
+test.each([
+  ['Command failed with exit code 2: mysqldump -pHunter2', 'Command failed with exit code 2: mysqldump ***'],
+  ["unable to access 'https://ghp_Hunter2@git.example/a'", "unable to access 'https://***@git.example/a'"],
+  ['GET https://sk_Hunter2:@api.example', 'GET https://***@api.example'],
+  ['> X-Api-Key: Hunter2\n> Accept: text/html', '> X-Api-Key: ***\n> Accept: text/html'],
+  ['sent "PRIVATE-TOKEN: glpat-Hunter2"', 'sent "PRIVATE-TOKEN: ***"'],
+  ['Authorization: token Hunter2', 'Authorization: token ***'],
+  ['Authorization: Bearer opensesame', 'Authorization: Bearer ***'],
+  ['sent Basic dXNlcjpwYXNz', 'sent Basic ***'],
+  ['sent Bearer my-secret-key', 'sent Bearer ***'],
+])('hides the key in %j', (message, stored) => {
+  expect([storedError(message), hideStoredSecrets(message)]).toEqual([stored, stored])
+})
+
+test.each([
+  'Basic validation failed for row 7',
+  'Basic PostgreSQL checks and basic rate-limiting failed',
+  'the plan needs a Basic subscription.',
+  'Bearer authentication is required',
+  'Authorization: token expired',
+  'X-Api-Key: missing',
+  'Idempotency-Key: 7f3a9c21 was used before',
+  'auth-service: ECONNREFUSED',
+  'GET https://registry.example/@scope/name',
+])('ordinary words stay: %s', (message) => {
+  expect([storedError(message), hideStoredSecrets(message)]).toEqual([message, message])
+})
+
+// With an algorithm that takes quadratic time, this test would time out.
+test.each(['a', "'", '\\', '$(', 'a-', 'https://', 'Command failed: '])(
+  'a long command is read to its end: %s…',
+  (part) => {
+    const text = `Command failed: backup ${part.repeat(100_000 / part.length)}`
+    expect(storedError(`${text}\n${text}`)).toMatch(/^Command failed: backup \*\*\*/)
+  },
+)

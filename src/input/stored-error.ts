@@ -1,7 +1,8 @@
 /** The text of an error as jobs, keys and elections put it into the store, where every reader can see it. */
 import { causesOf, messageOf, textOfError } from '../errors.ts'
 import { printable } from './control-characters.ts'
-import { hideSecrets } from './secrets.ts'
+import { hideArguments } from './failed-command.ts'
+import { hideApiKeys, hideCutOffPassword, hideSecrets } from './secrets.ts'
 
 const LENGTH_MAX = 500
 const CAUSED_BY = '; caused by: '
@@ -12,13 +13,29 @@ const CAUSED_BY = '; caused by: '
  */
 export function storedError(thrown: unknown, lengthMax = LENGTH_MAX): string {
   // Secrets go first, because a cut may remove the `@` by which a password is recognized.
-  const messages = messagesOf(thrown).flatMap((message) => hideSecrets(message).split(CAUSED_BY))
+  const errors = [thrown, ...causesOf(thrown)]
+  const messages = messagesOf(thrown).flatMap((message) => withoutSecrets(message, errors).split(CAUSED_BY))
   return fitted(messages, lengthMax)
 }
 
 /** The same for metadata, in which some stores refuse control characters. */
 export function errorInMetadata(thrown: unknown, lengthMax: number): string {
   return fitted(printable(storedError(thrown, lengthMax)).split(CAUSED_BY), lengthMax)
+}
+
+/** For an error read from the store. Earlier releases hid less, and may have cut it off within a password. */
+export function hideStoredSecrets(text: string): string {
+  return hideCutOffPassword(withoutSecrets(text))
+}
+
+/** The same for an error read from metadata, where the line break after a failed command is escaped. */
+export function hideMetadataSecrets(text: string): string {
+  return hideStoredSecrets(text.replaceAll('\\n', '\n')).replaceAll('\n', '\\n')
+}
+
+function withoutSecrets(text: string, errors: readonly unknown[] = []): string {
+  const messages = text.split(CAUSED_BY).map((message) => hideArguments(message, errors))
+  return hideSecrets(hideApiKeys(messages.join(CAUSED_BY)))
 }
 
 function messagesOf(thrown: unknown): string[] {

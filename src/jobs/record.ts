@@ -1,5 +1,5 @@
 /** The record of a job as users see it. */
-import { hideStoredSecrets } from '../input/secrets.ts'
+import { hideStoredSecrets } from '../input/stored-error.ts'
 import { activePause, type JobControls } from './controls.ts'
 import { dismissalOf } from './dismissal.ts'
 import { RUN_KINDS, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'

@@ -1,8 +1,7 @@
 /** What a replica says about its keys in the metadata of its seat. This is a stored format. */
 import type { Metadata } from '../contract/backend.ts'
 import { printable } from '../input/control-characters.ts'
-import { hideStoredSecrets } from '../input/secrets.ts'
-import { errorInMetadata } from '../input/stored-error.ts'
+import { errorInMetadata, hideMetadataSecrets } from '../input/stored-error.ts'
 import { MEMBER } from './plan.ts'
 
 export const EXAMPLES_MAX = 3
@@ -48,7 +47,7 @@ export function decodeSeat(metadata: Metadata): SeatReport {
   const { running, failing = '', aside } = metadata
   const examples = Array.from({ length: EXAMPLES_MAX }, (_, at) => ({
     key: metadata[`key${at}`] ?? '',
-    error: hideStoredSecrets(metadata[`error${at}`] ?? ''),
+    error: hideMetadataSecrets(metadata[`error${at}`] ?? ''),
   }))
   return {
     isRunning: running === 'true',
