@@ -23,7 +23,7 @@ import {
 } from './postgres/client.ts'
 import type { PostgresClient, PostgresGuardPool } from './postgres/client.ts'
 import { driverError, isClosedConnection } from './postgres/failures.ts'
-import { REMEDY } from './postgres/stale-transactions.ts'
+import { REMEDY, SCAN_EVERY_MS } from './postgres/stale-transactions.ts'
 
 export type { PostgresClient, PostgresGuardPool }
 
@@ -131,6 +131,8 @@ function tableGuard(options: CheckOptions): PostgresGuard {
 
 function electionGuard(options: CheckOptions): PostgresGuard {
   const enter = transactionEntry(`${options.name}_election`, 'use the database and the prefix of the backend')
+  // The server also remembers a connection's last scan, but forgets it if that transaction rolls back.
+  const scannedAtMs = new WeakMap<PostgresClient, number>()
   return {
     schema: '',
     sql: (fence) => electionCheck(checkFence(fence), options),
@@ -138,8 +140,10 @@ function electionGuard(options: CheckOptions): PostgresGuard {
     async check(client, given) {
       const fence = checkFence(given)
       await enter(client)
+      const skipsScan = performance.now() - (scannedAtMs.get(client) ?? -Infinity) < SCAN_EVERY_MS
       try {
-        const answer: unknown = await client.query(electionCheck(fence, options), [])
+        const answer: unknown = await client.query(electionCheck(fence, { ...options, skipsScan }), [])
+        if (!skipsScan) scannedAtMs.set(client, performance.now())
         if (answer === undefined)
           warnOfClient(
             'query() resolved with nothing, so its errors may be lost: return the result of the statement',

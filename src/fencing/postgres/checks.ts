@@ -33,14 +33,16 @@ export interface CheckOptions {
   readonly idleMs: number | undefined
   /** If set, a refusal raises no error and the transaction stays usable. `WAS_ACCEPTED` then returns the result. */
   readonly isQuiet?: boolean
+  /** Leaves out the scan for logins that could not end the transaction. */
+  readonly skipsScan?: boolean
 }
 
 /** Locks the row of the election until the transaction ends, so that no other candidate can win meanwhile. */
-export function electionCheck(fence: Fence, { name, idleMs }: CheckOptions): string {
+export function electionCheck(fence: Fence, { name, idleMs, skipsScan = false }: CheckOptions): string {
   const backstop = `IF NOT (is_marked AND (${backendMaySignal('leader.id')})) THEN
     ${limitIdleTime('leader.lease')}
   END IF;
-  ${warnIfUnbounded(`${name}_session`)}`
+  ${skipsScan ? '' : warnIfUnbounded(`${name}_session`)}`
   // The check also reads the session and the resignation record. Otherwise a former leader's overlapping transactions
   // could keep the row locked forever.
   return block(`DECLARE ${variablesOf(fence)}

@@ -171,10 +171,51 @@ describe('with a login for each replica', () => {
     expect([await warnings({ idleMs: 0 }), await warnings({}, `SET ${setting} = '1h'`)]).toEqual([0, 0])
     expect([await warnings(), await warnings()]).toEqual([1, 1])
     expect(warn.mock.calls.map(([text]) => text)).toEqual([
-      expect.stringMatching(/login warned_two .* of warned_one, .*GRANT pg_signal_backend .*idleMs/),
+      expect.stringMatching(
+        /login warned_two .* of warned_one, so if it is a replica of this election, .*GRANT pg_signal_backend .*idleMs/,
+      ),
     ])
     await server.run(`GRANT pg_signal_backend TO ${two}`)
     expect(await warnings()).toBe(0)
+  })
+
+  it('scans the sessions once a minute for each connection, and notices a standby that joins later', async () => {
+    const { one, leadership, addStandby } = await replicas('scanned')
+    const check = postgresGuard({ elections: 'scanned.mandate' }).sql(fenceOf(leadership))
+    const client = new Client(urlOf(one))
+    onTestFinished(() => client.end())
+    let warnings = 0
+    await client.on('notice', () => warnings++).connect()
+    // Both a rollback and a pooler's reset leave an empty setting behind.
+    for (const end of ['ROLLBACK', 'COMMIT; RESET ALL', 'COMMIT'])
+      await client.query(`BEGIN; ${check}; ${end}`)
+    await addStandby()
+    await client.query(`BEGIN; ${check}; COMMIT`)
+    expect(warnings).toBe(0)
+    const setting = "'mandate.scanned.scanned.mandate_session'"
+    await client.query(
+      `SELECT set_config(${setting}, (current_setting(${setting})::float8 - 60)::text, false)`,
+    )
+    await client.query(`BEGIN; ${check}; COMMIT`)
+    expect(warnings).toBe(1)
+  })
+
+  it('does not scan again after a rollback in check()', async () => {
+    const { one, leadership, addStandby } = await replicas('undone')
+    const guard = postgresGuard({ elections: 'undone.mandate' })
+    const client = new Client(urlOf(one))
+    onTestFinished(() => client.end())
+    let warnings = 0
+    await client.on('notice', () => warnings++).connect()
+    const checkAndRollBack = async (): Promise<void> => {
+      await client.query('BEGIN')
+      await guard.check(client, fenceOf(leadership))
+      await client.query('ROLLBACK')
+    }
+    await checkAndRollBack()
+    await addStandby()
+    await checkAndRollBack()
+    expect(warnings).toBe(0)
   })
 
   it('names the grant in the log of the blocked successor, which then takes over', async () => {
