@@ -129,3 +129,50 @@ describe('on its own', { concurrent: true }, () => {
     expect(run.events('guard')).toMatchObject([{ msg: expect.stringMatching(/within its grace period$/) }])
   })
 })
+
+describe.runIf(process.platform === 'linux')('with a script', { concurrent: true }, () => {
+  const worker = `timeout 600 sh -c 'trap "echo asked; exit" TERM; echo ready; sleep 600 & wait'`
+
+  async function stopping(stage: Stage, shell: string, script: string): Promise<Mandate> {
+    const run = stage.start(['run', 'job', '--log-format', 'json', ...patient, '--', shell, '-c', script], {
+      MANDATE_BACKEND: 'memory://',
+    })
+    await until(() => run.stdout.includes('ready'), 'the worker')
+    run.kill('SIGTERM')
+    return run
+  }
+
+  test.for([
+    ['sh', `${worker}; echo next`],
+    ['sh', `trap 'exit 3' TERM; ${worker}; echo next`],
+    ['bash', `trap 'exit 3' TERM; ${worker}; echo next`],
+    ['bash', `trap 'sleep 0.5; exit 3' TERM; ${worker} & wait`],
+  ] as const)(
+    'a worker under `timeout` is asked to stop at the start: %s -c %s',
+    async ([shell, script], { stage }) => {
+      const run = await stopping(stage, shell, script)
+      await run.ended
+      expect(run.stdout).toMatch(/^ready\nasked\n/)
+    },
+  )
+
+  test.for([
+    `trap 'sleep 1; echo cleaned; kill $!; wait; exit' TERM; ${worker} & wait`,
+    `trap '' TERM; ${worker} & sleep 3; echo cleaned; kill $!; wait`,
+  ])('a script may clean up before it stops its `timeout`: %s', async (script, { stage }) => {
+    const run = await stopping(stage, 'sh', script)
+    await run.ended
+    expect(run.stdout).toMatch(/^ready\ncleaned\nasked\n/)
+  })
+
+  test('the log names a detached helper that delays the handover', async ({ stage }) => {
+    const run = await stopping(stage, 'sh', `setsid -f sh -c 'echo ready $$; exec sleep 600'; exec sleep 600`)
+    const helper = stage.track(Number(run.stdout.split(' ')[1]))
+    await until(() => run.events('waiting').length > 0, 'the log line')
+    expect(run.events('waiting')[0]?.msg).toMatch(
+      new RegExp(`: sleep \\(pid ${helper}\\)\\. .* SIGTERM in \\d+ s$`),
+    )
+    process.kill(helper)
+    await run.ended
+  })
+})

@@ -12,7 +12,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../../contract/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
 import { formatDuration } from '../../../input/duration.ts'
-import { unkillableWarning } from './command-warnings.ts'
+import { leftoversNotice, unkillableWarning } from './command-warnings.ts'
 import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
 import type { WardenLink } from './warden-link.ts'
@@ -82,7 +82,10 @@ export class CommandRun {
   #killAtWallMs = 0
   #exit: Extract<CommandEnd, { is: 'ended' }> | undefined
   #renewal: NodeJS.Timeout | undefined
-  #strays: NodeJS.Timeout | undefined
+  /** The signal that the processes outside the command's group have yet to get. `atMs` is in `performance.now()`. */
+  #strays:
+    | { readonly timer: NodeJS.Timeout; readonly signal: NodeJS.Signals; readonly atMs: number }
+    | undefined
   #resolve: (end: CommandEnd) => void = () => undefined
 
   constructor(options: CommandRunOptions) {
@@ -110,7 +113,7 @@ export class CommandRun {
     }
     const end = await ended
     clearTimeout(this.#renewal)
-    clearTimeout(this.#strays)
+    clearTimeout(this.#strays?.timer)
     warden.detach()
     leadership.drainFirst?.(undefined)
     return end
@@ -168,7 +171,8 @@ export class CommandRun {
         const msg = `started the command, pid ${message.pid}`
         log.event({ event: 'started', token: leadership.token, msg })
         // `run` was asked to stop while the warden started the command.
-        if (this.#stopping !== undefined) warden.send({ type: 'signal', signal: this.#stopping.signal })
+        if (this.#stopping !== undefined)
+          warden.send({ type: 'signal', signal: this.#stopping.signal, isStop: true })
         break
       }
       case 'failed':
@@ -183,6 +187,11 @@ export class CommandRun {
       case 'exited':
         this.#exited(message)
         break
+      case 'leftovers': {
+        const msg = leftoversNotice(message.processes, this.#strays)
+        log.event({ event: 'waiting', token: leadership.token, msg })
+        break
+      }
       case 'gone':
         this.#end(this.#outcome())
         break
@@ -248,8 +257,9 @@ export class CommandRun {
     // The end of the lease keeps moving during a planned stop, so it does not count.
     const plannedEnd = this.#allowance === 'planned' ? this.#kill.graceEnd : undefined
     const leftMs = remainingUntil(plannedEnd ?? this.#kill.at(readClocks()))
-    clearTimeout(this.#strays)
-    this.#strays = setTimeout(ask, Math.max(0, leftMs / 2))
+    const delayMs = Math.max(0, leftMs / 2)
+    clearTimeout(this.#strays?.timer)
+    this.#strays = { timer: setTimeout(ask, delayMs), signal, atMs: performance.now() + delayMs }
   }
 
   #lost(reason: LossReason): void {
@@ -289,7 +299,7 @@ export class CommandRun {
     const isFirst = this.#stopping === undefined
     if (isFirst) {
       // The signal goes out first, because the successor is waiting for the command to end.
-      this.forward(signal)
+      if (this.#state === 'running') this.#options.warden.send({ type: 'signal', signal, isStop: true })
       this.#stopping = { for: reason, signal }
       const { log, leadership } = this.#options
       const msg = `stopping the command with ${signal} (${reason})`

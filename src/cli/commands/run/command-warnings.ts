@@ -1,5 +1,5 @@
 /** Warnings about command lines that `run` accepts, but that do not do what most users expect. */
-import type { CommandLine } from './warden-protocol.ts'
+import type { CommandLine, Leftover } from './warden-protocol.ts'
 
 const LOGIN_WARNING =
   'a login by su or runuser leaves the process group and clears the environment, so the command cannot be killed ' +
@@ -42,4 +42,19 @@ function changedTexts({ args, env }: CommandLine): readonly string[] {
     (what) =>
       `${what} is not UTF-8, so the command receives it altered: put the value into a script, and run that`,
   )
+}
+
+const LEFTOVERS_NAMED_MAX = 5
+
+/** Says which processes delay the handover. `pending` is the signal that strays have yet to get. */
+export function leftoversNotice(
+  processes: readonly Leftover[],
+  pending: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined,
+): string {
+  const names = processes.slice(0, LEFTOVERS_NAMED_MAX).map(({ name, pid }) => `${name} (pid ${pid})`)
+  if (processes.length > names.length) names.push(`and ${processes.length - names.length} more`)
+  const waiting = `waiting for the processes that the command has left behind${names.length === 0 ? '' : `: ${names.join(', ')}`}`
+  if (pending === undefined || !processes.some(({ isStray }) => isStray)) return waiting
+  const seconds = Math.max(1, Math.round((pending.atMs - performance.now()) / 1000))
+  return `${waiting}. Those outside its process group get ${pending.signal} in ${seconds} s`
 }

@@ -33,12 +33,40 @@ export function processesWith(
   return found
 }
 
-/** Whether this is the `timeout` program, started by a shell and leading its own process group. */
-export function isTimeoutOfShell(pid: number): boolean {
+export interface ProcessFacts {
+  readonly pid: number
+  /** The name of its program, in at most 15 bytes. */
+  readonly name: string
+  readonly parent: number
+  readonly group: number
+  readonly session: number
+  readonly isSleeping: boolean
+  /** Bit `n - 1` is set if it ignores signal `n`. */
+  readonly ignoredSignals: number
+}
+
+/** Returns undefined for a process that has ended. */
+export function factsOf(pid: number): ProcessFacts | undefined {
   try {
-    const [, parent, group] = statOf(pid)
-    if (Number(group) !== pid || readFileSync(`/proc/${pid}/comm`, 'latin1') !== 'timeout\n') return false
-    return /\/((a|ba|da|m?k|z)?sh|busybox)\d*( \(deleted\))?$/.test(readlinkSync(`/proc/${parent}/exe`))
+    const fields = statOf(pid)
+    const field = (number: number): number => Number(fields[number - 3])
+    return {
+      pid,
+      name: readFileSync(`/proc/${pid}/comm`, 'utf8').trimEnd(),
+      parent: field(4),
+      group: field(5),
+      session: field(6),
+      isSleeping: fields[0] === 'S',
+      ignoredSignals: field(33),
+    }
+  } catch {
+    return undefined
+  }
+}
+
+export function isShell(pid: number): boolean {
+  try {
+    return /\/((a|ba|da|m?k|z)?sh|busybox)\d*( \(deleted\))?$/.test(readlinkSync(`/proc/${pid}/exe`))
   } catch {
     return false
   }

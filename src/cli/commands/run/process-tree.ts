@@ -7,13 +7,17 @@ import { readFileSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { leadershipVariables } from '../../config/variables.ts'
 import { groupGone, groupRuns, isLiveMember, signalGroup } from './process-group.ts'
-import { isTimeoutOfShell, processesWith } from './process-search.ts'
+import { factsOf, isShell, processesWith, type ProcessFacts } from './process-search.ts'
+import { isLeftToUs, isTimeout } from './process-timeouts.ts'
+import type { Leftover } from './warden-protocol.ts'
 
 type Environment = Readonly<Record<string, string | undefined>>
 
 /** A forked process has its parent's environment until it execs the command, so the search is repeated. */
 const LOOKS_FOR_UNREPORTED = 5
 const PAUSE_MS = 20
+/** Long enough for a shell to act on a signal. */
+const TIMEOUTS_EVERY_MS = 50
 
 /**
  * Removes the leadership's variables for our own helper processes. Otherwise the warden of an enclosing `run` would
@@ -33,6 +37,7 @@ export class ProcessTree {
   /** The pids of the `timeout` processes that were signalled. Each has signalled its own group. */
   #stoppedTimeouts: readonly number[] = []
   #isKilled = false
+  #isOver = false
   #killStrays: NodeJS.Timeout | undefined
 
   /** `env`: the environment of the command. */
@@ -57,22 +62,50 @@ export class ProcessTree {
 
   /** Skips groups that were signalled already, because many programs exit at once on a second signal. */
   signalStrays(signal: NodeJS.Signals): void {
-    const groups = [this.pgid, ...this.#stoppedTimeouts]
-    const strays = this.#all().filter((pid) => !groups.some((pgid) => isLiveMember(pid, pgid)))
-    signalEach(strays, signal)
+    signalEach(
+      this.#all().filter((pid) => !this.#wasSignalled(pid)),
+      signal,
+    )
   }
 
   /**
-   * Signals each `timeout` that missed the group's signal, because a shell runs its trap only after that program has
-   * ended. `timeout` forwards only the first signal of each kind. A `timeout` that started after the signal is skipped,
-   * because it may belong to the trap.
+   * Signals the group, and then each `timeout` of the command's session as soon as nobody else is going to. A shell that
+   * starts a program after the signal is running its trap, and may want to stop a background job only after that.
    */
+  async stop(signal: NodeJS.Signals): Promise<void> {
+    this.signalGroup(signal)
+    const busyShells = new Set<number>()
+    for (;;) {
+      await sleep(TIMEOUTS_EVERY_MS, undefined, { ref: false })
+      if (this.#isKilled || this.#isOver) return
+      const processes = this.#processes()
+      const isLater = this.#startedAfter(signal)
+      for (const { pid, parent } of processes) if (isLater(pid)) busyShells.add(parent)
+      const waiting = this.#waitingTimeouts(processes, signal).filter(({ session }) => session === this.pgid)
+      if (waiting.length === 0) return
+      const due = waiting.filter(({ parent }) =>
+        isLeftToUs(
+          processes.find(({ pid }) => pid === parent),
+          signal,
+          busyShells,
+        ),
+      )
+      this.#stopTimeouts(due, signal)
+    }
+  }
+
+  /** Signals each `timeout` that a shell has still not stopped. `timeout` forwards only the first signal of each kind. */
   signalTimeouts(signal: NodeJS.Signals): void {
-    const [before, now] = [this.#lastPidAt.get(signal) ?? Number.NaN, lastPid()]
-    const isLater = (pid: number): boolean =>
-      before <= now ? pid > before && pid <= now : pid > before || pid <= now
-    this.#stoppedTimeouts = this.#all().filter((pid) => !isLater(pid) && isTimeoutOfShell(pid))
-    signalEach(this.#stoppedTimeouts, signal)
+    const waiting = this.#waitingTimeouts(this.#processes(), signal)
+    this.#stopTimeouts(
+      waiting.filter(({ parent }) => isShell(parent)),
+      signal,
+    )
+  }
+
+  /** The processes that are still running. The list is empty on systems without /proc. */
+  leftovers(): readonly Leftover[] {
+    return this.#processes().map(({ pid, name }) => ({ pid, name, isStray: !this.#wasSignalled(pid) }))
   }
 
   /** Kills the group immediately. The other processes are killed once the group has ended, or after a short delay. */
@@ -99,11 +132,37 @@ export class ProcessTree {
     }
   }
 
+  #wasSignalled(pid: number): boolean {
+    return [this.pgid, ...this.#stoppedTimeouts].some((pgid) => isLiveMember(pid, pgid))
+  }
+
+  /** A `timeout` that started after the signal is left out, because it may belong to a trap. */
+  #waitingTimeouts(processes: readonly ProcessFacts[], signal: NodeJS.Signals): readonly ProcessFacts[] {
+    const isLater = this.#startedAfter(signal)
+    return processes.filter((each) => isTimeout(each) && !isLater(each.pid) && !this.#wasSignalled(each.pid))
+  }
+
+  #stopTimeouts(timeouts: readonly ProcessFacts[], signal: NodeJS.Signals): void {
+    const pids = timeouts.map(({ pid }) => pid)
+    this.#stoppedTimeouts = [...this.#stoppedTimeouts, ...pids]
+    signalEach(pids, signal)
+  }
+
+  #startedAfter(signal: NodeJS.Signals): (pid: number) => boolean {
+    const [before, now] = [this.#lastPidAt.get(signal) ?? Number.NaN, lastPid()]
+    return (pid) => (before <= now ? pid > before && pid <= now : pid > before || pid <= now)
+  }
+
+  #processes(): readonly ProcessFacts[] {
+    return this.#all().flatMap((pid) => factsOf(pid) ?? [])
+  }
+
   /** Call this only after the group has ended, because its members could start more processes. */
   #strays(): readonly number[] {
     const strays = this.#all()
+    this.#isOver = strays.length === 0
     // Cancel the pending kill, because a restart under the same leadership has the same variables and would be hit.
-    if (strays.length === 0) clearTimeout(this.#killStrays)
+    if (this.#isOver) clearTimeout(this.#killStrays)
     return strays
   }
 

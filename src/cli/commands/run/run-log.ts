@@ -11,6 +11,7 @@ export type RunEventName =
   | 'started'
   | 'stopping'
   | 'exited'
+  | 'waiting'
   | 'lost'
   | 'resigned'
   | 'guard'

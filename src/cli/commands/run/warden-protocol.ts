@@ -28,11 +28,20 @@ export interface ReleasePlan {
   readonly leaseMs: number
 }
 
+/** A process that has outlived the command. */
+export interface Leftover {
+  readonly pid: number
+  readonly name: string
+  /** Whether it is outside the process groups that have been signalled. */
+  readonly isStray: boolean
+}
+
 export type ToWarden =
   | { readonly type: 'start'; readonly command: CommandLine; readonly deadline: Deadline }
   /** Replaces the previous deadline. It may be earlier if the command was asked to stop. */
   | { readonly type: 'deadline'; readonly deadline: Deadline }
-  | { readonly type: 'signal'; readonly signal: NodeJS.Signals }
+  /** `isStop` is set if the signal asks the command to stop, and is not merely forwarded. */
+  | { readonly type: 'signal'; readonly signal: NodeJS.Signals; readonly isStop?: true }
   /** Signals the processes outside the command's group. The group itself has already received this signal. */
   | { readonly type: 'signal-strays'; readonly signal: NodeJS.Signals }
   | { readonly type: 'plan'; readonly plan: ReleasePlan }
@@ -57,6 +66,8 @@ export type FromWarden =
       readonly signal: NodeJS.Signals | null
       readonly leftover: boolean
     }
+  /** These descendants did not end right after the command. */
+  | { readonly type: 'leftovers'; readonly processes: readonly Leftover[] }
   /** All of the command's processes have ended. */
   | { readonly type: 'gone' }
 

@@ -33,6 +33,8 @@ const PRELOAD_AFTER_MS = 300
 const CHECK_RIGHTS_MS = { first: 1000, longest: 3_600_000 }
 /** `checkRights` blocks the warden, so it is skipped if the deadline is nearer than this. */
 const NEAR_DEADLINE_MS = 500
+/** Most children end moments after the command, and are not worth a line in the log. */
+const LEFTOVERS_AFTER_MS = 300
 
 const supervisorPid = Number(process.argv[2])
 /** Kills the command if this process is killed while the supervisor is stopped, or together with it. */
@@ -62,8 +64,9 @@ function receive(message: ToWarden): void {
       break
     case 'signal':
       // While the command is running, it is responsible for signalling the processes that have left its group.
-      if (command?.isRunning === true) command.tree.signalGroup(message.signal)
-      else command?.tree.signalAll(message.signal)
+      if (command?.isRunning !== true) command?.tree.signalAll(message.signal)
+      else if (message.isStop) void command.tree.stop(message.signal)
+      else command.tree.signalGroup(message.signal)
       break
     case 'signal-strays':
       if (command?.isRunning === true) command.tree.signalTimeouts(message.signal)
@@ -142,7 +145,14 @@ async function watch(child: ChildProcess, tree: ProcessTree): Promise<void> {
       resolve(isLast)
     })
   })
-  if (!isGone) await tree.gone()
+  if (!isGone) {
+    const report = setTimeout(
+      () => send({ type: 'leftovers', processes: tree.leftovers() }),
+      LEFTOVERS_AFTER_MS,
+    )
+    await tree.gone()
+    clearTimeout(report)
+  }
   command = undefined
   watchdog.watch([])
   clearTimeout(deadlineTimer)

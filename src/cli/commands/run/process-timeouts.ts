@@ -1,0 +1,22 @@
+/**
+ * Decides when a `timeout` gets the signal of a stop. It moves itself and its worker into a process group of their own,
+ * so both miss the signal that the command's group receives.
+ */
+import { constants } from 'node:os'
+import { isShell, type ProcessFacts } from './process-search.ts'
+
+export const isTimeout = ({ pid, name, group }: ProcessFacts): boolean => name === 'timeout' && group === pid
+
+/**
+ * Whether nobody else is going to signal this `timeout`. Either its parent has ended, or it is a shell that only waits
+ * for it, and runs its trap afterwards. `parent` is undefined unless it is one of the command's processes.
+ */
+export function isLeftToUs(
+  parent: ProcessFacts | undefined,
+  signal: NodeJS.Signals,
+  busyShells: ReadonlySet<number>,
+): boolean {
+  if (parent === undefined) return true
+  const ignoresSignal = ((parent.ignoredSignals >> (constants.signals[signal] - 1)) & 1) === 1
+  return isShell(parent.pid) && parent.isSleeping && !ignoresSignal && !busyShells.has(parent.pid)
+}
