@@ -5,12 +5,17 @@ const root = new URL('../../', import.meta.url)
 
 /** Loads the module in the first `ts` block after `heading` of a page. */
 export function documentedExample<Exports>(page: string, heading: string): Promise<Exports> {
+  return importWithSources(page + heading, documentedCode(page, heading))
+}
+
+/** The first `ts` block after `heading` of a page. */
+export function documentedCode(page: string, heading: string): string {
   const text = readFileSync(new URL(`docs/${page}.md`, root), 'utf8')
   const section = text.slice(text.indexOf(heading))
   const example = /^```ts\n([\s\S]*?)^```$/m.exec(section)?.[1]
   if (!text.includes(heading) || example === undefined)
     throw new Error(`docs/${page}.md has no example ${heading}`)
-  return importWithSources(page + heading, example)
+  return example
 }
 
 /** Loads a module of `examples/`. A test can `edit` its text first. */
@@ -21,7 +26,7 @@ export function exampleFile<Exports>(path: string, edit = (text: string) => text
 }
 
 /** Runs a module with the sources of the library in place of its build. */
-async function importWithSources<Exports>(name: string, code: string): Promise<Exports> {
+export async function importWithSources<Exports>(name: string, code: string): Promise<Exports> {
   const folder = new URL(`.cache/examples/`, root)
   mkdirSync(folder, { recursive: true })
   const file = fileURLToPath(new URL(`${name.replaceAll(/\W+/g, '-')}.ts`, folder))
