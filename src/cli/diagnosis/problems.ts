@@ -250,7 +250,7 @@ function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): P
     case 'failing-keys':
       return problem(
         `has ${counted(failingKeys, 'failing key')}`,
-        'Keys are retried within 30 s. Fix the cause, or leave the key out of setKeys().',
+        'Fix the cause, or leave the key out of setKeys(). Keys are retried within 30 s, and count as failing until they have run for a minute.',
       )
     case 'no-plan':
       return problem('has no plan', 'Start a replica, unless one is just taking over.')
