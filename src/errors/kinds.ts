@@ -8,6 +8,7 @@ export const failureKinds = [
   'timeout',
   'protocol',
   'tls',
+  'tls-required',
   'untrusted-certificate',
   'invalid-certificate',
   'certificate-not-yet-valid',
@@ -83,6 +84,7 @@ export const isOutage = (kind: FailureKind | undefined): boolean => outages.has(
 
 const tlsFailures: ReadonlySet<FailureKind | undefined> = new Set([
   'tls',
+  'tls-required',
   'untrusted-certificate',
   'invalid-certificate',
   'certificate-not-yet-valid',

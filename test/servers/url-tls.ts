@@ -5,11 +5,12 @@ import { expect, it, onTestFinished } from 'vitest'
 import type { TlsFiles } from '../../src/cluster/tcp/credentials.ts'
 import { messageOf } from '../../src/errors.ts'
 import { backendFromUrl } from '../../src/url/index.ts'
+import { Stage } from '../cli/processes.ts'
 import { Authority } from '../integration/authority.ts'
 import { giveAway, newFolder } from './lone-server.ts'
 
 /** Starts a server for the current test, and returns its URL. With files it accepts only TLS, and otherwise no TLS. */
-type Start = (files?: TlsFiles) => Promise<string>
+export type Start = (files?: TlsFiles) => Promise<string>
 
 async function outcome(url: string, query: string): Promise<string> {
   const byName = url.replace('127.0.0.1', 'localhost')
@@ -55,5 +56,21 @@ export function testUrlTls(start: Start): void {
     const asLibpq = url.startsWith('postgres') ? '&uselibpqcompat=true' : ''
     expect(await outcome(url, `sslmode=verify-ca&${keys}${asLibpq}`)).toBe('connected')
     expect(await outcome(url, `sslmode=verify-full&${keys}`)).toMatch(/certificate/)
+  })
+}
+
+export function testDemandedTls(start: Start): void {
+  it('the log, status and doctor name the parameter that a server which demands TLS needs', async () => {
+    const files = certificateFor('localhost')
+    const url = await start(files)
+    const stage = new Stage()
+    onTestFinished(() => stage.close())
+    const fix = 'sslmode=verify-full'
+    expect(await outcome(url, '')).toContain(fix)
+    for (const command of ['status', 'doctor']) {
+      const { stdout, stderr } = await stage.finish([command], { MANDATE_BACKEND: url })
+      expect(stdout + stderr).toContain(fix)
+    }
+    expect(await outcome(url, `${fix}&sslrootcert=${files.caFile}`)).toBe('connected')
   })
 }

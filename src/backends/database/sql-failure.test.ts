@@ -3,6 +3,7 @@ import { inspect } from 'node:util'
 import { expect, it } from 'vitest'
 import { mysqlSchema } from '../mysql.ts'
 import { MYSQL } from '../mysql/error-codes.ts'
+import { POSTGRES } from '../postgres/error-codes.ts'
 import { sqlFailure } from './sql-failure.ts'
 
 it('a missing certificate file is not blamed on the server', async () => {
@@ -69,4 +70,27 @@ it.each([
     code: 'INVALID_OPTIONS',
     details: { option },
   })
+})
+
+it.each([
+  [
+    '28000',
+    'no pg_hba.conf entry for host "::1", user "app", database "shop", no encryption',
+    'UNAUTHORIZED',
+  ],
+  [
+    '28000',
+    'pg_hba.conf rejects connection for host "::1", user "app", database "shop", SSL off',
+    'UNAUTHORIZED',
+  ],
+  ['08P01', 'SSL required', 'BACKEND_UNAVAILABLE'],
+])('a demand for TLS has its own kind, and keeps its code: %s %s', (sqlState, message, code) => {
+  const error = Object.assign(new Error(message), { code: sqlState, severity: 'FATAL' })
+  expect(sqlFailure(error, POSTGRES, [])).toMatchObject({ code, kind: 'tls-required' })
+})
+
+it('a host that is refused over TLS is not told to use TLS', () => {
+  const message = 'no pg_hba.conf entry for host "::1", user "app", database "shop", SSL encryption'
+  const error = Object.assign(new Error(message), { code: '28000' })
+  expect(sqlFailure(error, POSTGRES, [])).toMatchObject({ kind: 'credentials' })
 })

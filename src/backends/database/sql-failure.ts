@@ -7,6 +7,8 @@ import { connectionKind } from '../../errors/system-errors.ts'
 export const ROW_SECURITY_FIX =
   'turn it off for the tables of the elections, or give this user a policy for all of their rows'
 
+const TLS_FIX = "Add 'sslmode=verify-full' to the URL, or 'sslmode=no-verify' for a self-signed certificate"
+
 type Problem = 'login' | 'rights' | 'missing' | 'database' | 'locked' | 'readOnly' | 'foreign'
 
 export interface SqlServer {
@@ -20,6 +22,10 @@ export interface SqlServer {
   readonly spoilt?: RegExp
   /** The codes for statements that a strict isolation level has rolled back. Those are retried. */
   readonly conflict?: RegExp
+  /** Matches the messages with which the server, or a pooler or host in front of it, demands TLS. */
+  readonly demandsTls: RegExp
+  /** What else may have caused a refused login. */
+  readonly loginNote?: string
   /** The privileges that a user needs besides those on the tables. */
   readonly otherRights?: string
   /** Messages that replace the database's own, by error code. */
@@ -29,10 +35,10 @@ export interface SqlServer {
 export const codeOf = (error: unknown): string =>
   String((error as { readonly code?: unknown } | undefined)?.code)
 
-/** `schema` holds the statements that create the tables, which some messages show. */
+/** `schema` holds the statements that create the tables and grant access to them, which some messages show. */
 export function sqlFailure(
   error: unknown,
-  { name, codes, hints, otherRights = '' }: SqlServer,
+  { name, codes, hints, demandsTls, loginNote = '', otherRights = '' }: SqlServer,
   schema: readonly string[],
 ): unknown {
   if (error instanceof MandateError || !isError(error)) return error
@@ -43,13 +49,22 @@ export function sqlFailure(
     message: string,
     details: MandateErrorDetails[Code],
   ): MandateError<Code> => new MandateError(code, message, details, { cause: error })
+  if (demandsTls.test(messageOf(error))) {
+    const shown = withoutPassword(reason)
+    const message = `${name} refuses this connection without TLS: ${shown.replace(/\.$/, '')}. ${TLS_FIX}`
+    const options = { kind: 'tls-required', ...(shown === reason && { cause: error }) } as const
+    return is('login')
+      ? new MandateError('UNAUTHORIZED', message, { reason: shown }, options)
+      : new MandateError('BACKEND_UNAVAILABLE', message, {}, options)
+  }
   if (is('login')) {
     const hidden = withoutPassword(reason)
     if (hidden !== reason) {
       const message = `${name} rejects the credentials: ${hidden}. If *** is the password, write user:password@ with a plain colon`
       return new MandateError('UNAUTHORIZED', message, { reason: hidden })
     }
-    return failure('UNAUTHORIZED', `${name} rejects the credentials: ${reason}`, { reason })
+    const note = reason === messageOf(error) ? loginNote : ''
+    return failure('UNAUTHORIZED', `${name} rejects the credentials: ${reason}${note}`, { reason })
   }
   // `pg` gives this error no code.
   if (/^SASL: .*password must be/.test(reason))
@@ -60,7 +75,8 @@ export function sqlFailure(
     return failure('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
-    const message = `${reason}: let a user with the CREATE privilege run this once, and ${rights}:\n${schema.join(';\n')};`
+    const rest = schema.some((statement) => statement.startsWith('GRANT')) ? '' : `, and ${rights}`
+    const message = `${reason}. Let an administrator run this in the same database${rest}:\n${schema.join(';\n')};`
     return failure('FORBIDDEN', message, { reason })
   }
   if (is('database')) {

@@ -20,8 +20,15 @@ export interface SqlConnection {
 export interface SqlRequestsOptions extends TableEnv {
   readonly link: Pick<Link<SqlConnection>, 'run'>
   readonly server: SqlServer
-  /** The statements that create the tables, for error messages. */
-  readonly schema: readonly string[]
+  readonly remedy: SqlRemedy
+}
+
+/** The SQL that an error message offers to a user without privileges. */
+export interface SqlRemedy {
+  /** A query for one row that tells who the user is. */
+  readonly whoAmI: string
+  /** Creates the tables, and grants access to them if `user` or the error says to whom. */
+  statements(user: Row | undefined, error: unknown): readonly string[]
 }
 
 export interface SqlCall extends Call {
@@ -41,6 +48,8 @@ export class SqlRequests {
   readonly #options: SqlRequestsOptions
   /** By purpose, the time of the first failure since the last success, in `clock.monotonicMs()`. */
   readonly #failingSinceMs = new Map<string, number>()
+  /** The answer to `whoAmI`, which is only asked after a refusal. */
+  #user: Row | undefined
 
   constructor(options: SqlRequestsOptions) {
     this.#options = options
@@ -51,7 +60,7 @@ export class SqlRequests {
     values: readonly unknown[],
     { signal, vital, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
-    const { link, server, schema, suspect } = this.#options
+    const { link, server, remedy, suspect } = this.#options
     const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
       try {
         const rows = await (prepare && open.queryPrepared
@@ -60,6 +69,8 @@ export class SqlRequests {
         if (vital !== undefined) this.#failingSinceMs.delete(vital)
         return rows
       } catch (error) {
+        if (server.codes.rights.test(codeOf(error)))
+          this.#user ??= (await open.query(remedy.whoAmI).catch(() => []))[0]
         // A new connection to the same address may reach the new primary.
         const isReadOnly = server.codes.readOnly.test(codeOf(error))
         if (isReadOnly) suspect()
@@ -71,8 +82,7 @@ export class SqlRequests {
       try {
         return await link.run(signal, send)
       } catch (error) {
-        if (attempt === CONFLICT_ATTEMPTS || !server.conflict?.test(codeOf(error)))
-          throw sqlFailure(error, server, schema)
+        if (attempt === CONFLICT_ATTEMPTS || !server.conflict?.test(codeOf(error))) throw this.#failure(error)
       }
     }
   }
@@ -90,13 +100,17 @@ export class SqlRequests {
 
   /** For optional features that only make elections faster. Resolves with undefined if the server returns an error. */
   async unlessRefused(text: string, { signal }: Call): Promise<readonly Row[] | undefined> {
-    const { link, server, schema } = this.#options
     const send = ({ query }: SqlConnection): Promise<readonly Row[] | undefined> =>
       // The second statement fails, too, if the connection was the problem.
       query(text).catch(() => query('SELECT 1').then(() => undefined))
-    return link.run(signal, send).catch((error: unknown) => {
-      throw sqlFailure(error, server, schema)
+    return this.#options.link.run(signal, send).catch((error: unknown) => {
+      throw this.#failure(error)
     })
+  }
+
+  #failure(error: unknown): unknown {
+    const { server, remedy } = this.#options
+    return sqlFailure(error, server, remedy.statements(this.#user, error))
   }
 
   /**

@@ -14,6 +14,10 @@ export const MYSQL: SqlServer = {
   // A Galera node that has lost its cluster returns the second code.
   spoilt: /^ER_(MUST_CHANGE_PASSWORD|UNKNOWN_COM_ERROR)$/,
   conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
+  demandsTls: /--require_secure_transport=ON/,
+  // The server answers an account with REQUIRE SSL exactly as it answers a wrong password.
+  loginNote:
+    ". If they are right, the server may demand TLS: add 'sslmode=verify-full' to a URL that has no sslmode",
   hints: {
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
       "it accepts this password over TLS only. Add 'sslmode=require' to the URL, or 'ssl: { rejectUnauthorized: false }' to the options of the pool. " +

@@ -2,6 +2,8 @@
  * The statements of `mysql()`, each a transaction of its own. All text is binary, so names compare by bytes whatever
  * the character set. A list of lists among the values becomes a derived table with the columns `c0`, `c1` and so on.
  */
+import { messageOf } from '../../errors.ts'
+import type { SqlRemedy } from '../database/sql-requests.ts'
 import { BATCH_MAX } from '../database/election-table.ts'
 
 /** The time at which the statement starts, which is later than the moment from which a leader counts its lease. */
@@ -66,6 +68,26 @@ WHERE NOT EXISTS (SELECT 1 FROM ${session}, ${election} WHERE false)`,
 export function migrationFor(prefix: string): readonly string[] {
   const { tables, fill } = schemaFor(prefix)
   return [...tables, fill]
+}
+
+/** The migration with its grants. */
+export function remedyFor(prefix: string): SqlRemedy {
+  const creation = [...(prefix.includes('.') ? [schemaFor(prefix).database] : []), ...migrationFor(prefix)]
+  return {
+    whoAmI: 'SELECT current_user() AS account',
+    statements(user, error) {
+      // A user without any privilege in the database cannot connect to it, but that refusal names the account.
+      const [, name, host] =
+        user === undefined
+          ? (/^Access denied for user '(.+)'@'(.+)' to database/.exec(messageOf(error)) ?? [])
+          : (/^(.+)@(.*)$/s.exec(String(user['account'])) ?? [])
+      if (name === undefined || host === undefined) return creation
+      const account = [name, host].map((part) => `\`${part.replaceAll('`', '``')}\``).join('@')
+      const grant = (table: string): string =>
+        `GRANT SELECT, INSERT, UPDATE, DELETE ON ${table} TO ${account}`
+      return [...creation, ...Object.values(tablesOf(prefix)).map(grant)]
+    },
+  }
 }
 
 export type Statements = ReturnType<typeof statementsFor>

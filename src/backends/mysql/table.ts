@@ -23,7 +23,7 @@ import type { Connection, ConnectionSource } from './clients.ts'
 import { MYSQL } from './error-codes.ts'
 import { THEN, withValues } from './query.ts'
 import { MysqlSetup } from './setup.ts'
-import { migrationFor, statementsFor, type Statements } from './statements.ts'
+import { remedyFor, statementsFor, type Statements } from './statements.ts'
 
 type Step = readonly [name: keyof Statements, ...values: unknown[]]
 
@@ -53,7 +53,7 @@ export class MysqlTable implements ElectionTable {
     this.#prefix = prefix
     this.#isPool = source.isPool
     this.#link = new Link({ ...o, clock: o.env.clock, open: source.connect, hint: source.hint })
-    this.#sql = new SqlRequests({ ...o, link: this.#link, server: MYSQL, schema: migrationFor(prefix) })
+    this.#sql = new SqlRequests({ ...o, link: this.#link, server: MYSQL, remedy: remedyFor(prefix) })
     this.#setup = new MysqlSetup(this.#sql, o.env, prefix)
     this.#bell = new Bell(this.#link, source, prefix, o)
   }

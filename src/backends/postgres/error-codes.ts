@@ -15,9 +15,12 @@ export const POSTGRES: SqlServer = {
     readOnly: /^(25006|55000)$/,
   },
   conflict: /^(40001|40P01)$/,
+  // The first form also appears if no line of pg_hba.conf allows the host at all, so the message quotes it.
+  demandsTls:
+    /pg_hba\.conf.*, (no encryption|SSL off)$|^(SSL|SSL\/TLS|SSL connection is) required|^connection is insecure/,
   otherRights: ', USAGE on their schema and CONNECT on the database',
   hints: {
-    '3F000': 'this user sees no schema for the tables; if there is none, begin with CREATE SCHEMA',
+    '3F000': 'this user sees no schema for the tables',
     '42P10': 'a table of the elections has no primary key. Wait for the end of a restore, or add that key',
     DEPTH_ZERO_SELF_SIGNED_CERT: UNKNOWN_AUTHORITY,
     SELF_SIGNED_CERT_IN_CHAIN: UNKNOWN_AUTHORITY,

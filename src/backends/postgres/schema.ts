@@ -8,6 +8,7 @@
  * second row.
  */
 import { createHash } from 'node:crypto'
+import type { SqlRemedy } from '../database/sql-requests.ts'
 
 /** Changes with each promotion, but not with a restart, which loses no durable write. */
 export const TIMELINE = 'left(pg_walfile_name(pg_current_wal_lsn()), 8)'
@@ -63,4 +64,32 @@ WHERE row_security_active(t) AND NOT EXISTS (SELECT FROM pg_policy, unnest(polro
 export function migrationFor(prefix: string): readonly string[] {
   const { lock, tables, fill } = schemaFor(prefix)
   return [lock, tables, fill]
+}
+
+/**
+ * The migration with its grants. It always names the schema, because the administrator's `search_path` may lead to
+ * another one than the role's.
+ */
+export function remedyFor(prefix: string): SqlRemedy {
+  const [named, name] = prefix.includes('.') ? prefix.split('.') : [undefined, prefix]
+  return {
+    whoAmI: `SELECT quote_ident(current_user) AS role, coalesce((SELECT relnamespace::regnamespace::text FROM pg_class
+  WHERE oid = to_regclass('${name}_store')), quote_ident(current_schema()), 'public') AS schema`,
+    statements(user) {
+      const schema = named === undefined ? (user?.['schema'] as string | undefined) : `"${named}"`
+      if (schema === undefined) return migrationFor(prefix)
+      const qualified = `${schema}.${name}`
+      const creation = [
+        ...(named === undefined ? [] : [schemaFor(prefix).namespace]),
+        ...migrationFor(qualified),
+      ]
+      if (user === undefined) return creation
+      const [role, tables] = [String(user['role']), Object.values(tablesOf(qualified))]
+      return [
+        ...creation,
+        `GRANT USAGE ON SCHEMA ${schema} TO ${role}`,
+        `GRANT SELECT, INSERT, UPDATE, DELETE\n  ON ${tables.join(', ')} TO ${role}`,
+      ]
+    },
+  }
 }

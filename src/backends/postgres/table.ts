@@ -24,7 +24,7 @@ import { POSTGRES } from './error-codes.ts'
 import { FrozenTransactions } from './frozen-transactions.ts'
 import { PostgresLink } from './link.ts'
 import { graceMsFor, LOCK, succession, UNLOCK } from './locks.ts'
-import { channelOf, migrationFor } from './schema.ts'
+import { channelOf, remedyFor } from './schema.ts'
 import { PostgresSetup } from './setup.ts'
 import { statementsFor, type Statements } from './statements.ts'
 
@@ -47,7 +47,7 @@ export class PostgresTable implements ElectionTable {
   constructor(source: ConnectionSource, prefix: string, o: TableEnv) {
     this.#prefix = prefix
     this.#link = new PostgresLink({ ...o, source, channel: channelOf(prefix), lockStatement: LOCK })
-    this.#sql = new SqlRequests({ ...o, link: this.#link, server: POSTGRES, schema: migrationFor(prefix) })
+    this.#sql = new SqlRequests({ ...o, link: this.#link, server: POSTGRES, remedy: remedyFor(prefix) })
     this.#setup = new PostgresSetup(this.#sql, o.env, prefix)
     this.#frozen = new FrozenTransactions(this.#sql, o.env, prefix)
     this.#statements = statementsFor(prefix, {

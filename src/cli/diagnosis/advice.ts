@@ -18,6 +18,7 @@ export const advice = {
     'check that a majority of the peers is running (mandate status), or that the store is not locked or overloaded',
   protocol: 'check that the address is that of the backend, and that peers have the same version',
   tls: 'use TLS on both sides or on neither, and check the port',
+  'tls-required': 'add sslmode=verify-full to the URL',
   'untrusted-certificate':
     'trust the CA that signed the certificate of the server, and use a host name that the certificate lists',
   'invalid-certificate': 'renew the certificates of the servers or peers, or their CA',

@@ -192,7 +192,7 @@ describe('postgres()', () => {
     const election = candidate({ database, prefix: 'ready' })
     const refused = election.campaign()
     await expect(refused).rejects.toMatchObject({ code: 'FORBIDDEN' })
-    await expect(refused).rejects.toThrow(/CREATE TABLE IF NOT EXISTS ready_election/)
+    await expect(refused).rejects.toThrow(/CREATE TABLE IF NOT EXISTS "public"\.ready_election/)
     await server.run(postgresSchema('ready'))
     await server.run(
       'GRANT SELECT, INSERT, UPDATE, DELETE ON ready_store, ready_session, ready_election TO app',

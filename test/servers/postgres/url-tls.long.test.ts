@@ -1,9 +1,9 @@
 import { writeFileSync } from 'node:fs'
 import { expect, onTestFinished, vi } from 'vitest'
 import { PostgresServer } from '../postgres.ts'
-import { testUrlTls } from '../url-tls.ts'
+import { testDemandedTls, testUrlTls, type Start } from '../url-tls.ts'
 
-testUrlTls(async (files) => {
+const start: Start = async (files) => {
   const server = await PostgresServer.start()
   onTestFinished(() => server.close())
   if (files === undefined) return server.url
@@ -17,4 +17,7 @@ testUrlTls(async (files) => {
   await server.run('SELECT pg_reload_conf()')
   await vi.waitFor(() => expect(server.run('SELECT 1')).rejects.toMatchObject({ code: '28000' }), 30_000)
   return server.url
-})
+}
+
+testUrlTls(start)
+testDemandedTls(start)
