@@ -34,6 +34,43 @@ interface Sent {
   readonly sentAtMs: number
 }
 
+/** What a process knows about its row when an answer arrives. */
+export interface Expected {
+  readonly id: string
+  readonly leaseMs: number
+  readonly scope: string
+  /** The last renewal that is known to have taken effect. */
+  readonly written: Written
+  /** Earlier expiries that are late enough to be mistaken for that of an unanswered renewal. */
+  readonly replacedUs: readonly number[]
+  /** The first renewal since `written` that got no answer, and so may have taken effect. */
+  readonly unanswered: Sent | undefined
+  /** `unanswered`, or else the renewal in the request that is being answered. */
+  readonly open: Sent | undefined
+  /** The life that this request has asked for, if it was a renewal. */
+  readonly askedMs: number | undefined
+}
+
+/** What a process can find in its own row, and the doubt that follows. README.md explains each verdict. */
+const DOUBT_AFTER = {
+  renewed: 'none',
+  unchanged: 'none',
+  'late-renewal': 'none',
+  'rolled-back': 'lost',
+  vanished: 'lost',
+  evicted: 'away',
+} as const
+
+type Verdict = keyof typeof DOUBT_AFTER
+
+export interface Finding {
+  readonly verdict: Verdict
+  readonly doubt: (typeof DOUBT_AFTER)[Verdict]
+  /** A server without an identity may have failed over since the last renewal, which is a doubt of its own. */
+  readonly isUnwatched: boolean
+  readonly isAlive: boolean
+}
+
 export class Witness {
   readonly #host: DatabaseHost
   readonly #session: SessionIdentity
@@ -42,9 +79,7 @@ export class Witness {
   #view: View
   #seenAtMs: number
   #written: Written
-  /** The first renewal since `#written` that got no answer, and so may have taken effect. */
   #unanswered: Sent | undefined
-  /** Earlier expiries that are late enough to be mistaken for that of an unanswered renewal. */
   #replacedUs: readonly number[] = []
   #isClosed = false
 
@@ -62,7 +97,7 @@ export class Witness {
    * The interval of the extra renewals that detect failovers. Infinity if the server's identity reveals them anyway.
    */
   get beatMs(): number {
-    return this.#view.identity === null ? Math.min(BEAT_MAX_MS, this.#leaseMs * BEAT_SHARE) : Infinity
+    return this.#view.identity === null ? beatMsOf(this.#leaseMs) : Infinity
   }
 
   /** The fraction of the session's life that has passed since its last renewal, or 1 if that got no answer. */
@@ -90,7 +125,7 @@ export class Witness {
       // A table may have repeated this renewal itself, after a conflict.
       const open = this.#unanswered
       this.#unanswered = earlier
-      if (view === undefined || !this.#examine(view, open, forMs)) {
+      if (view === undefined || !this.#learn(view, { open, askedMs: forMs })) {
         if (view === undefined) history.lostWrites(Infinity, 'empty')
         this.#ended()
         break
@@ -107,50 +142,80 @@ export class Witness {
     this.#isClosed = true
   }
 
-  /**
-   * Reports any doubt to the history, and returns false if the session has ended. `open` is a renewal that may have
-   * taken effect.
-   */
-  #examine(view: View, open: Sent | undefined, askedMs = Infinity): boolean {
+  /** Reports any doubt to the history, and returns false if the session has ended. */
+  #learn(view: View, request: Pick<Expected, 'open' | 'askedMs'>): boolean {
     const { env, history } = this.#host
-    const { own, scope } = view
-    // The clock of a router ends no session.
-    const nowUs = view.clockId === null ? -Infinity : view.nowUs
     const nowMs = env.clock.monotonicMs()
-    const isSameScope = scope === this.#view.scope
     const lastSeenAtMs = this.#seenAtMs
+    const { verdict, doubt, isUnwatched, isAlive } = examine(view, nowMs, {
+      id: this.#session.id,
+      leaseMs: this.#leaseMs,
+      scope: this.#view.scope,
+      written: this.#written,
+      replacedUs: this.#replacedUs,
+      unanswered: this.#unanswered,
+      ...request,
+    })
     this.#view = view
     this.#seenAtMs = nowMs
     history.saw(view)
-    const hasGap = this.#unanswered !== undefined || nowMs - this.#written.sentAtMs > 2 * this.beatMs
-    if (view.identity === null && hasGap) history.unwatched()
-    if (own?.id !== this.#session.id) {
-      // Others delete a session only after it has expired. A bid may have cut its life to one lease.
-      const { sentAtMs, forMs, expiresAtUs } = this.#written
-      const lifeMs = Math.min(askedMs, this.#unanswered?.forMs ?? forMs)
-      if (nowMs - sentAtMs < lifeMs && nowUs < expiresAtUs) history.lostWrites(lastSeenAtMs)
-      else history.away()
-      return false
+    if (isUnwatched) history.unwatched()
+    if (doubt === 'lost') history.lostWrites(lastSeenAtMs)
+    if (doubt === 'away') history.away()
+    if (verdict === 'late-renewal' || verdict === 'rolled-back') {
+      const sentAtMs = verdict === 'late-renewal' ? request.open!.sentAtMs : -Infinity
+      this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: this.#leaseMs })
     }
-    const { expiresAtUs } = own
-    if (!view.isRenewed && expiresAtUs !== this.#written.expiresAtUs) {
-      const isLateRenewal = expiresAtUs >= this.#leastNextUs && !this.#replacedUs.includes(expiresAtUs)
-      const late = isLateRenewal ? open : undefined
-      if (late === undefined) history.lostWrites(lastSeenAtMs)
-      this.#wrote({ expiresAtUs, sentAtMs: late?.sentAtMs ?? -Infinity, forMs: this.#leaseMs })
-    }
-    return isSameScope && expiresAtUs > nowUs
-  }
-
-  /** No renewal after the last one can have written an earlier expiry, unless the server's clock was set back. */
-  get #leastNextUs(): number {
-    return this.#written.expiresAtUs - (this.#written.forMs - this.#leaseMs) * 1000
+    return isAlive
   }
 
   #wrote(written: Written): void {
     const replacedUs = [...this.#replacedUs, this.#written.expiresAtUs]
     this.#written = written
     this.#unanswered = undefined
-    this.#replacedUs = replacedUs.filter((us) => us >= this.#leastNextUs)
+    this.#replacedUs = replacedUs.filter((us) => us >= leastNextUs(written, this.#leaseMs))
   }
+}
+
+/** Compares the session's row in an answer with what the process expects. `nowMs` is `clock.monotonicMs()`. */
+export function examine(view: View, nowMs: number, expected: Expected): Finding {
+  const { id, leaseMs, scope, written, unanswered } = expected
+  const { own } = view
+  // The clock of a router ends no session.
+  const nowUs = view.clockId === null ? -Infinity : view.nowUs
+  const ageMs = nowMs - written.sentAtMs
+  const isPresent = own?.id === id
+  const verdict = isPresent
+    ? verdictOnExpiry(own.expiresAtUs, view.isRenewed, expected)
+    : verdictOnAbsence(ageMs, nowUs, expected)
+  return {
+    verdict,
+    doubt: DOUBT_AFTER[verdict],
+    isUnwatched: view.identity === null && (unanswered !== undefined || ageMs > 2 * beatMsOf(leaseMs)),
+    isAlive: isPresent && view.scope === scope && own.expiresAtUs > nowUs,
+  }
+}
+
+function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expected): Verdict {
+  const { leaseMs, written, replacedUs, open } = expected
+  if (isRenewed) return 'renewed'
+  if (expiresAtUs === written.expiresAtUs) return 'unchanged'
+  const isNew = expiresAtUs >= leastNextUs(written, leaseMs) && !replacedUs.includes(expiresAtUs)
+  return isNew && open !== undefined ? 'late-renewal' : 'rolled-back'
+}
+
+/** Others delete a session only after it has expired. A bid may have cut its life to one lease. */
+function verdictOnAbsence(ageMs: number, nowUs: number, expected: Expected): Verdict {
+  const { written, unanswered, askedMs = Infinity } = expected
+  const lifeMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)
+  return ageMs < lifeMs && nowUs < written.expiresAtUs ? 'vanished' : 'evicted'
+}
+
+/** No renewal after `written` can have written an earlier expiry, unless the server's clock was set back. */
+function leastNextUs({ expiresAtUs, forMs }: Written, leaseMs: number): number {
+  return expiresAtUs - (forMs - leaseMs) * 1000
+}
+
+function beatMsOf(leaseMs: number): number {
+  return Math.min(BEAT_MAX_MS, leaseMs * BEAT_SHARE)
 }

@@ -1,0 +1,137 @@
+/** The table in README.md, from what a process finds in its own row to the doubt that follows. */
+import { readFileSync } from 'node:fs'
+import { describe, expect, it } from 'vitest'
+import type { View } from './election-table.ts'
+import { examine, type Expected, type Finding } from './witness.ts'
+
+/** All times are in ms since the last answered renewal was sent. Unless a case says otherwise, both clocks agree. */
+interface Case {
+  /** The expiry in the row, or null if there is no row. @default the one that was written */
+  readonly expiryMs?: number | null
+  readonly rowId?: string
+  readonly nowMs?: number
+  readonly serverMs?: number
+  /** The life that the last answered renewal gave the session. A standby's is three leases. @default one lease */
+  readonly lifeMs?: number
+  readonly leaseMs?: number
+  readonly replacedMs?: number
+  /** The life that this request asks for, if it is a renewal. */
+  readonly askedMs?: number
+  readonly hasUnanswered?: boolean
+  readonly view?: Partial<View>
+}
+
+function find(given: Case): Finding {
+  const { leaseMs = 1000, lifeMs = leaseMs, expiryMs = lifeMs, nowMs = 100, serverMs = nowMs } = given
+  const { rowId = 'mine', replacedMs, askedMs, hasUnanswered = false } = given
+  // The two clocks have different origins, so that mixing them up shows.
+  const us = (ms: number): number => (7_000_000 + ms) * 1000
+  const sentAtMs = 5000
+  const renewal = { sentAtMs: sentAtMs + 50, forMs: leaseMs }
+  const expected: Expected = {
+    id: 'mine',
+    leaseMs,
+    scope: 'store',
+    written: { sentAtMs, forMs: lifeMs, expiresAtUs: us(lifeMs) },
+    replacedUs: replacedMs === undefined ? [] : [us(replacedMs)],
+    unanswered: hasUnanswered ? renewal : undefined,
+    open: hasUnanswered || askedMs !== undefined ? renewal : undefined,
+    askedMs,
+  }
+  const view: View = {
+    scope: 'store',
+    identity: 'server',
+    nowUs: us(serverMs),
+    own: expiryMs === null ? null : { id: rowId, leaseMs, expiresAtUs: us(expiryMs) },
+    isRenewed: false,
+    longest: { leaseMs },
+    rows: [],
+    ...given.view,
+  }
+  return examine(view, sentAtMs + nowMs, expected)
+}
+
+const gone = { expiryMs: null }
+const standby = { lifeMs: 3000 }
+const afterSilence = { hasUnanswered: true }
+const router = { view: { clockId: null } }
+
+const TABLE: readonly (readonly [Finding['verdict'], Finding['doubt'], string, Case])[] = [
+  ['renewed', 'none', 'a renewal succeeds', { askedMs: 1000, expiryMs: 1100, view: { isRenewed: true } }],
+  ['unchanged', 'none', 'a read finds the last expiry', {}],
+  ['unchanged', 'none', 'an unanswered renewal has not arrived', afterSilence],
+  ['late-renewal', 'none', 'an unanswered renewal has arrived', { ...afterSilence, expiryMs: 1050 }],
+  ['late-renewal', 'none', 'the table has repeated this renewal', { askedMs: 1000, expiryMs: 1100 }],
+  ['late-renewal', 'none', "a bid has cut a standby's life", { ...standby, ...afterSilence, expiryMs: 1000 }],
+  ['rolled-back', 'lost', 'a read finds an older expiry', { expiryMs: 700 }],
+  ['rolled-back', 'lost', 'a renewal finds an older expiry', { askedMs: 1000, expiryMs: 999 }],
+  ['rolled-back', 'lost', 'no renewal explains a later expiry', { expiryMs: 1050 }],
+  [
+    'rolled-back',
+    'lost',
+    'the expiry is too early for a bid',
+    { ...standby, ...afterSilence, expiryMs: 999 },
+  ],
+  [
+    'rolled-back',
+    'lost',
+    "a standby's replaced expiry is back",
+    { ...standby, ...afterSilence, replacedMs: 2000, expiryMs: 2000 },
+  ],
+  ['vanished', 'lost', 'the row is gone before its expiry', { ...gone, nowMs: 999 }],
+  ['vanished', 'lost', 'another session has the row before its expiry', { rowId: 'other' }],
+  ['vanished', 'lost', 'the row is gone soon after an unanswered renewal', { ...gone, ...afterSilence }],
+  ['vanished', 'lost', "a standby's row is gone after two leases", { ...gone, ...standby, nowMs: 2000 }],
+  ['vanished', 'lost', "only a router's clock is past the expiry", { ...gone, ...router, serverMs: 5000 }],
+  ['evicted', 'away', "the process's clock has reached the expiry", { ...gone, nowMs: 1000, serverMs: 900 }],
+  ['evicted', 'away', "the server's clock has reached the expiry", { ...gone, serverMs: 1000 }],
+  ['evicted', 'away', 'another session has the row after its expiry', { rowId: 'other', nowMs: 1500 }],
+  [
+    'evicted',
+    'away',
+    "an unanswered bid may have cut a standby's life",
+    { ...gone, ...standby, ...afterSilence, nowMs: 2000 },
+  ],
+  [
+    'evicted',
+    'away',
+    "this bid may have cut a standby's life",
+    { ...gone, ...standby, askedMs: 1000, nowMs: 2000 },
+  ],
+]
+
+describe("a process's own row", () => {
+  it.for(TABLE)('is %s (doubt: %s) if %s', ([verdict, doubt, , given]) => {
+    expect(find(given)).toMatchObject({ verdict, doubt })
+  })
+
+  it('has the verdicts and doubts that the design note lists', () => {
+    const note = readFileSync(new URL('README.md', import.meta.url), 'utf8')
+    const listed = [...note.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
+    const pairs = (rows: readonly (readonly unknown[])[]) => new Set(rows.map((row) => row.join(' ')))
+    expect(pairs(listed.map((row) => row.slice(1)))).toEqual(pairs(TABLE.map((row) => row.slice(0, 2))))
+  })
+})
+
+it.for<['lives on' | 'ends', string, Case]>([
+  ['lives on', 'its row has not expired', { nowMs: 999 }],
+  ['lives on', 'its row was rolled back, but has not expired', { expiryMs: 700 }],
+  ['lives on', "only a router's clock is past the expiry", { ...router, serverMs: 5000 }],
+  ['ends', 'its row has expired', { serverMs: 1000 }],
+  ['ends', 'its row is gone', gone],
+  ['ends', 'another session has its row', { rowId: 'other' }],
+  ['ends', 'the store has another scope', { view: { scope: 'other' } }],
+])('a session %s if %s', ([outcome, , given]) => {
+  expect(find(given).isAlive).toBe(outcome === 'lives on')
+})
+
+it.for<['trusted' | 'doubted', string, Case]>([
+  ['trusted', 'a fifth of a lease', { nowMs: 200 }],
+  ['doubted', 'more than a fifth of a lease', { nowMs: 201 }],
+  ['trusted', '2 s of a long lease', { leaseMs: 60_000, nowMs: 2000 }],
+  ['doubted', 'more than 2 s of a long lease', { leaseMs: 60_000, nowMs: 2001 }],
+  ['doubted', 'an unanswered renewal', afterSilence],
+])('a server without an identity is %s after %s', ([outcome, , given]) => {
+  expect(find({ ...given, view: { identity: null } }).isUnwatched).toBe(outcome === 'doubted')
+  expect(find(given).isUnwatched).toBe(false)
+})
