@@ -73,7 +73,9 @@ it('judges the mutants', { only: true }, async ({ task }) => {
     // If the process dies, the next one tries that mutant first. It is only blamed when no other one ran before it.
     if (index === 0) record(folder, { id: mutant.id, verdict: 'hung' })
     const verdict = await judge(mutant, tests, baseline, index === 0)
-    if (verdict === undefined) return
+    if (verdict === undefined) break
     record(folder, { id: mutant.id, verdict })
   }
+  // Vitest would wait forever for the assertions of tests that have hung.
+  process.kill(process.pid, 'SIGKILL')
 })
