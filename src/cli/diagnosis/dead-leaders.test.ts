@@ -14,10 +14,12 @@ it.each([
   ['a restarted container with the same id has led for a minute', lease('a', 100, 160), true],
   ['the reporter itself still leads, as with --restart', lease('a', 0, 160), false],
   ['the leader has resigned', lease(null, 100, 160), false],
-  ['the election has not been read', undefined, false],
+  ['the election has no Lease', undefined, false],
 ])('a report that was last renewed at 90 s: %s', async (_, main, isSuperseded) => {
   const backend = memory()
   const leases = { lease: (name: string) => (name === 'side' ? lease('a', 80, 90) : main) }
-  expect(new DeadLeaders(Object.assign(backend, leases)).isSuperseded('side', 'main')).toBe(isSuperseded)
+  expect(await new DeadLeaders(Object.assign(backend, leases)).isSuperseded('side', 'main')).toBe(
+    isSuperseded,
+  )
   await backend.close()
 })

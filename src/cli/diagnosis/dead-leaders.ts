@@ -7,6 +7,8 @@ import type { KubernetesBackend, KubernetesLease } from '../../backends/kubernet
 import { createElection } from '../../election/election.ts'
 import { SOUND_MS } from '../../election/lead.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
+import { timeLimit } from '../../waiting/within.ts'
+import { answerLimitOf } from './read-only-backend.ts'
 
 /** How often the Lease, which a watch keeps up to date in memory, is checked for a renewal. */
 const LOOK_MS = 100
@@ -62,13 +64,13 @@ export class DeadLeaders {
 
   /**
    * Whether the report in the election `side` is obsolete, because a leader that did not make it has led `name` for a
-   * minute. Nobody clears the report of a dead pod, so `isDead` would wait for it in every process, for ever. Both
-   * elections must have been read.
+   * minute. Nobody clears the report of a dead pod, so `isDead` would wait for it in every process, for ever.
+   * @throws if the store stops answering
    */
-  isSuperseded(side: string, name: string): boolean {
+  async isSuperseded(side: string, name: string): Promise<boolean> {
     const backend = this.#backend
     if (!hasLeases(backend)) return false
-    const [report, main] = [backend.lease(side), backend.lease(name)]
+    const [report, main] = await readLeases(backend, [side, name])
     if (report === undefined || main === undefined || main.holder === null) return false
     // Only times from the same machine are compared. A restarted container has the id of its predecessor.
     const ledSince = Date.parse(main.acquireTime ?? '')
@@ -88,6 +90,22 @@ export class DeadLeaders {
       clock.monotonicMs() < endMs
     )
       await pauseAtMost(clock, LOOK_MS, signal)
+  }
+}
+
+/** The backend knows a Lease only while its connection is open, which the observer's share ensures. */
+async function readLeases(
+  backend: Leases,
+  names: readonly string[],
+): Promise<(KubernetesLease | undefined)[]> {
+  const signal = timeLimit(answerLimitOf(backend))
+  const share = await backend.shareObserver({ signal })
+  const elections = names.map((name) => createElection({ name, backend, logger: false }))
+  try {
+    await Promise.all(elections.map((election) => election.current({ signal })))
+    return names.map((name) => backend.lease(name))
+  } finally {
+    await Promise.all([...elections.map((election) => election.close()), share.leave()])
   }
 }
 

@@ -20,7 +20,11 @@ export async function failuresNamed(
 ): Promise<readonly ElectionFailure[]> {
   const found = await readFailureReport(backend, election, timeLimit(answerLimitOf(backend)))
   const side = failureElectionName(election)
-  if (found === undefined || deadLeaders.isSuperseded(side, election) || (await deadLeaders.isDead(side)))
+  if (
+    found === undefined ||
+    (await deadLeaders.isSuperseded(side, election)) ||
+    (await deadLeaders.isDead(side))
+  )
     return []
   return [{ election, ...found.report }]
 }

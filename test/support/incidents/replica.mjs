@@ -28,6 +28,8 @@ if (parts.includes('job')) {
   running.push(jobs)
   jobs.cron(`${name}-report`, '0 3 29 2 *', () => work('job'))
 }
+if (parts.includes('endless job'))
+  createJobs(common).cron(`${name}-report`, '0 3 29 2 *', () => new Promise(() => {}))
 if (parts.includes('spread')) {
   const spread = createSpread({ ...common, settleMs: 0 })
   running.push(spread)

@@ -30,7 +30,10 @@ export interface IncidentStore {
   close(): Promise<void>
 }
 
-export type Part = 'election' | 'job' | 'spread'
+export type Part = 'election' | 'job' | 'endless job' | 'spread'
+
+/** A name in the store, a title, and a story. No name begins with another. */
+export type Row = readonly [string, string, (scene: Scene) => Promise<void>]
 
 export interface Truth {
   /** The sentences of `status` and of the dashboard, in their order. */
@@ -106,6 +109,17 @@ export class Scene {
     )
     this.#started.push(replica)
     return replica
+  }
+
+  /** Starts a `mandate` command with the application's permissions. */
+  mandate(...args: string[]): Mandate {
+    const command = this.#stage.start(args, this.#store.app)
+    this.#started.push(command)
+    return command
+  }
+
+  get folder(): string {
+    return this.#stage.folder
   }
 
   /** What the replicas have logged, to explain a failed test. */
