@@ -6,7 +6,8 @@ import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { Stage } from '../../cli/processes.ts'
 import type { Mandate } from '../../cli/processes.ts'
 import { eventually, FINE, Observer, Scene } from './scene.ts'
-import type { IncidentStore } from './scene.ts'
+import type { IncidentStore, Row } from './scene.ts'
+import { silentRows } from './silent-rows.ts'
 
 // The rows mostly wait, but each has up to four processes, and other files run beside this one.
 vi.setConfig({ maxConcurrency: 3, testTimeout: 400_000 })
@@ -18,8 +19,7 @@ function kill(replica: Mandate): Promise<unknown> {
   return replica.ended
 }
 
-/** Each row has a name in the store, a title, and its story. No name begins with another. */
-const ROWS: readonly (readonly [string, string, (scene: Scene) => Promise<void>])[] = [
+const ROWS: readonly Row[] = [
   [
     'healthy',
     'all is fine, also after a rolling deploy',
@@ -164,7 +164,7 @@ const SLOW_ROWS: typeof ROWS = [
 export function testIncidents(
   title: string,
   start: () => Promise<IncidentStore>,
-  { hasSlowRows = process.env['MANDATE_INCIDENTS'] === 'all' } = {},
+  { hasSlowRows = process.env['MANDATE_INCIDENTS'] === 'all', namesDeadLeaders = false } = {},
 ): void {
   describe(`incidents on ${title}`, () => {
     const stage = new Stage()
@@ -205,7 +205,12 @@ export function testIncidents(
       expect(await observer.get('/metrics')).not.toMatch(/^mandate_election/m)
     })
 
-    for (const [name, what, story] of [...(hasSlowRows ? SLOW_ROWS : []), ...ROWS])
+    const rows = [
+      ...(hasSlowRows ? SLOW_ROWS : []),
+      ...silentRows({ hasSlowRows, namesDeadLeaders }),
+      ...ROWS,
+    ]
+    for (const [name, what, story] of rows)
       it.concurrent(what, async ({ onTestFailed }) => {
         const scene = sceneFor(name)
         onTestFailed(() => console.error(scene.logs))
