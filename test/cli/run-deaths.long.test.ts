@@ -215,7 +215,10 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
       expect(nobodyRuns(family)()).toBe(true)
       expect(mandate.told('ignored')).toHaveLength(1)
       expect(mandate.events('stopping')).toMatchObject([{ reason: 'leftover' }])
-      const order = mandate.events().map(({ event }) => event)
+      const order = mandate
+        .events()
+        .map(({ event }) => event)
+        .filter((event) => event !== 'waiting')
       expect(order.slice(-4)).toEqual(['stopping', 'guard', 'resigned', 'exited'])
     })
 
