@@ -6,10 +6,12 @@ const TICKS_PER_SEED = 1000
 const SEEDS = Number(process.env['JOB_SEEDS'] ?? 4)
 const FIRST_SEED = Number(process.env['JOB_FIRST_SEED'] ?? 1)
 
-test.each(Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index))(
-  'under faults no attempt begins twice, no tick is lost in silence, and retries happen (seed %i)',
-  async (seed) => {
-    const { counts, violations } = await playFleet(seed, TICKS_PER_SEED)
+const seeds = Array.from({ length: SEEDS }, (_, index) => FIRST_SEED + index)
+
+test.each(seeds.map((seed) => [seed, seed % 2 === 0 ? 'a database' : 'memory'] as const))(
+  'under faults no attempt begins twice, no tick is lost in silence, and retries happen (seed %i, on %s)',
+  async (seed, store) => {
+    const { counts, violations } = await playFleet(seed, TICKS_PER_SEED, { onDatabase: store !== 'memory' })
     expect(violations).toEqual([])
     expect(counts.ticks).toBe(TICKS_PER_SEED)
     // Reporting every tick as missed would satisfy the rule too, and so would faults that never hit.

@@ -1,5 +1,5 @@
 /**
- * Three replicas run cron jobs under seeded kills, freezes, deploys, clock skew, store outages and dropped writes. The
+ * Three replicas run jobs under seeded kills, freezes, deploys, clock skew, store outages and dropped writes. The
  * work sometimes throws or hangs, and an operator triggers, pauses and cancels. Faults come in storms, and the calm after
  * each storm shows whether the jobs have made progress.
  */
@@ -25,8 +25,8 @@ const STORM_MS = 100_000
 /** The calm ends before the fastest clock reaches the next tick of the rare jobs. */
 const CALM_UNTIL_MS = CYCLE_MS - SKEW_MAX_MS - 1000
 
-export function playFleet(seed: number, ticks: number): Promise<Verdict> {
-  return new Fleet(seed).play(ticks / Object.keys(JOBS).length)
+export function playFleet(seed: number, ticks: number, { onDatabase = false } = {}): Promise<Verdict> {
+  return new Fleet(seed, onDatabase).play(ticks / Object.keys(JOBS).length)
 }
 
 class Fleet {
@@ -36,8 +36,8 @@ class Fleet {
   readonly #replicas: Replica[] = []
   #started = 0
 
-  constructor(seed: number) {
-    this.#world = new World({ seed })
+  constructor(seed: number, onDatabase: boolean) {
+    this.#world = new World({ seed, onDatabase })
     this.#log = new FleetLog(this.#world)
     this.#progress = new ProgressLog(this.#world)
   }
@@ -87,12 +87,15 @@ class Fleet {
     })
     // The first replicas agree on when the jobs were created.
     if (this.#started > 3) replica.skewMs = this.#skew()
-    this.#world.space.delayReplies(replica.backend, this.#upTo(30))
+    this.#world.store.faults.delayReplies(replica.backend, this.#upTo(30))
     const memo = replica.backend.memo!
     const { write } = memo
     memo.write = async (...request) => (this.#upTo(1) < 0.03 ? undefined : write(...request))
-    for (const [job, options] of Object.entries(JOBS))
-      replica.jobs.cron(job, '*/10 * * * * *', (run) => this.#work(job as JobName, replica, run), options)
+    for (const [job, options] of Object.entries(JOBS)) {
+      const work = (run: JobRun) => this.#work(job as JobName, replica, run)
+      if (job === 'interval') replica.jobs.every(job, PERIOD_MS, work, options)
+      else replica.jobs.cron(job, '*/10 * * * * *', work, options)
+    }
     for (const [job, expression] of Object.entries(RARE_JOBS))
       replica.jobs.cron(job, expression, (run) => this.#rareWork(job as RareJob, replica, run), {
         retries: RETRIES,
@@ -154,7 +157,7 @@ class Fleet {
   }
 
   #strike(slot: number): void {
-    const { space } = this.#world
+    const { faults: store } = this.#world.store
     const replica = this.#replicas[slot]!
     const faults = [
       () => this.#restart(slot),
@@ -163,8 +166,8 @@ class Fleet {
       () => this.#freeze(replica),
       () => this.#cutOff([replica]),
       () => this.#cutOff([...this.#replicas]),
-      () => space.loseReplies(replica.backend, Math.ceil(this.#upTo(20))),
-      () => space.restart(),
+      () => store.loseReplies(replica.backend, Math.ceil(this.#upTo(20))),
+      () => store.restart(),
       () => (replica.skewMs = this.#skew()),
     ]
     if (!replica.isDead) faults[Math.floor(this.#upTo(faults.length))]!()
@@ -187,9 +190,9 @@ class Fleet {
   }
 
   #cutOff(replicas: readonly Replica[]): void {
-    const { space } = this.#world
-    for (const { backend } of replicas) space.disconnect(backend)
-    this.#later(() => replicas.forEach(({ backend }) => space.reconnect(backend)))
+    const { faults: store } = this.#world.store
+    for (const { backend } of replicas) store.disconnect(backend)
+    this.#later(() => replicas.forEach(({ backend }) => store.reconnect(backend)))
   }
 
   /** Usually a few ms, so that replicas race, and sometimes more than a period. */

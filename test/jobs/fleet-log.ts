@@ -8,6 +8,7 @@ export const SKEW_MAX_MS = 15_000
 
 export const JOBS = {
   plain: {},
+  interval: {},
   paused: {},
   triggered: { retries: 2, timeoutMs: 3000 },
   cancelled: { onInterrupted: 'repeat', retries: 1 },
@@ -51,10 +52,7 @@ export class FleetLog {
   }
 
   begin(job: JobName, replica: Replica, run: JobRun): Attempt {
-    const stored = JSON.parse(this.#world.space.arbiter.memos.get(`jobs.job.${job}`) ?? '{}') as Record<
-      string,
-      unknown
-    >
+    const stored = JSON.parse(this.#world.store.memo(`jobs.job.${job}`) ?? '{}') as Record<string, unknown>
     const isTriggered = stored['latest'] === 'trigger'
     const key = `${job} ${+run.tick}${isTriggered ? ' triggered' : ''}`
     const earlier = this.#attempts.get(key) ?? []

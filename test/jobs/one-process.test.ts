@@ -73,7 +73,7 @@ test('unschedule() frees the name at once, while the run that is under way finis
 test('state does not keep an error for the length of a run', async () => {
   const world = testWorld()
   const replicas = ['a', 'b'].map((id) => world.start(id, { retries: 1 }))
-  for (const replica of replicas) replica.jobs.cron('sync', '5 0 * * * *', replica.work(MINUTE_MS))
+  for (const replica of replicas) replica.jobs.cron('sync', '5 * * * * *', replica.work(MINUTE_MS))
   await world.pass(4900)
   for (const { backend } of replicas)
     vi.spyOn(backend.memo!, 'read').mockRejectedValueOnce(new Error('a hiccup'))
@@ -85,7 +85,7 @@ test('state does not keep an error for the length of a run', async () => {
 test('state follows the store and the runs, without a request', async () => {
   const world = testWorld()
   const a = world.start('a')
-  a.jobs.cron('sync', '5 0 * * * *', a.work(2000))
+  a.jobs.cron('sync', '5 * * * * *', a.work(2000))
   expect(a.jobs.state).toEqual({ type: 'connecting', since: START, running: [] })
   await world.pass(6000)
   expect(a.jobs.state).toMatchObject({ type: 'ready', running: ['sync'] })

@@ -65,11 +65,11 @@ export class ProgressLog {
 
   /** Call it long after the last fault has ended. */
   checkCalm(): void {
-    const controls = parseControls(this.#memo('jobs.jobs.controls'))!
+    const controls = parseControls(this.#world.store.memo('jobs.jobs.controls'))!
     if (triggersIn(controlsOf(controls, 'mailing')).some(({ isTaken }) => !isTaken))
       this.violations.push(`a trigger has not run by ${this.#world.clock.wallMs()}`)
     for (const attempt of this.#latest.values())
-      this.#checkEnd(attempt, parseRecord(this.#memo(`jobs.job.${attempt.job}`))!)
+      this.#checkEnd(attempt, parseRecord(this.#world.store.memo(`jobs.job.${attempt.job}`))!)
   }
 
   #checkEnd(attempt: Attempt, record: StoredJob): void {
@@ -95,9 +95,5 @@ export class ProgressLog {
   #note({ job, run }: Attempt, rules: Record<string, boolean>): void {
     for (const [rule, isBroken] of Object.entries(rules))
       if (isBroken) this.violations.push(`${job} ${+run.tick} attempt ${run.attempt} ${rule}`)
-  }
-
-  #memo(election: string): string | null {
-    return this.#world.space.arbiter.memos.get(election) ?? null
   }
 }

@@ -1,6 +1,6 @@
-/** Replicas that share a memory backend in virtual time. Each has a clock of its own, and can be paused or killed. */
+/** Replicas that share a store in virtual time. Each has a clock of its own, and can be paused or killed. */
 import { onTestFinished } from 'vitest'
-import { memory, memorySpace, type MemorySpace } from '../../src/backends/memory.ts'
+import { memorySpace, type MemorySpace } from '../../src/backends/memory.ts'
 import type { Backend } from '../../src/contract/backend.ts'
 import { isMandateError, type MandateErrorCode, type MandateErrorDetails } from '../../src/errors.ts'
 import { createJobs, type Jobs, type JobsOptions, type JobWork } from '../../src/jobs/index.ts'
@@ -9,6 +9,7 @@ import type { Random } from '../../src/seams/random.ts'
 import { manualClock, type ManualClock } from '../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../src/testing/seeded-random.ts'
 import { pause } from '../../src/waiting/pause.ts'
+import { databaseStore, memoryStore, type Store } from './stores.ts'
 
 export const MINUTE_MS = 60_000
 export const HOUR_MS = 60 * MINUTE_MS
@@ -24,17 +25,20 @@ export interface Run {
 export class World {
   readonly clock: ManualClock
   readonly random: Random
+  /** The store, unless the world is `onDatabase`. */
   readonly space: MemorySpace
+  readonly store: Store
   readonly leaseMs: number
   readonly runs: Run[] = []
   readonly failures: unknown[] = []
   readonly advice: string[] = []
   readonly #replicas: Replica[] = []
 
-  constructor({ seed = 1, wallMs = START, leaseMs = 10_000 } = {}) {
+  constructor({ seed = 1, wallMs = START, leaseMs = 10_000, onDatabase = false } = {}) {
     this.clock = manualClock({ wallMs })
     this.random = seededRandom(seed)
     this.space = memorySpace({ clock: this.clock, random: this.random })
+    this.store = onDatabase ? databaseStore(this.clock, this.random) : memoryStore(this.space)
     this.leaseMs = leaseMs
   }
 
@@ -45,11 +49,10 @@ export class World {
   }
 
   backend(candidateId: string, clock: Clock = this.clock): Backend {
-    return memory({
-      space: this.space,
+    return this.store.connect({
       clock,
       candidateId,
-      timing: { leaseMs: this.leaseMs },
+      leaseMs: this.leaseMs,
       logger: { warn: (line: string) => void this.advice.push(line) },
       onBackgroundFailure: ({ error }) => this.failures.push(error),
     })
@@ -132,7 +135,7 @@ export class Replica {
   kill(): void {
     this.isDead = true
     this.pause()
-    this.#world.space.crash(this.backend)
+    this.#world.store.faults.crash(this.backend)
   }
 
   #schedule(set: Clock['afterPoll'], fire: () => void): ReturnType<Clock['afterPoll']> {
