@@ -191,7 +191,6 @@ export class Job {
     do {
       try {
         await this.#campaignOnce()
-        this.parts.retryRule.succeeded()
         failures = 0
         this.#failure = undefined
       } catch (error) {

@@ -46,7 +46,7 @@ export function databaseStore(serverClock: ManualClock, random: Random): Store {
       disconnect: (backend) => linkOf(backend).process.cut(),
       reconnect: (backend) => linkOf(backend).process.heal(),
       delayReplies: (backend, ms) => void (linkOf(backend).replyMs = ms),
-      loseReplies: (backend, count) => void (linkOf(backend).repliesToLose = count),
+      loseReplies: (backend, count) => void (linkOf(backend).repliesToLose = count ?? 1),
       restart: () => links.forEach((link) => link.repliesToLose++),
     },
     connect: ({ candidateId, clock, ...options }) => {
