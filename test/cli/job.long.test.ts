@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest'
 import { local } from '../../src/backends/local.ts'
 import { raft } from '../../src/backends/raft.ts'
+import { createElection } from '../../src/index.ts'
 import { withFlags } from '../../src/input/shell-command.ts'
 import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
 import { deferred } from '../../src/waiting/deferred.ts'
@@ -108,6 +109,21 @@ it('pause and resume are stored, and a misspelt job is refused', async () => {
     code: 64,
     stderr: expect.stringContaining('its jobs are report'),
   })
+})
+
+it('resume ends a restored pause, even if no replica is left to restore the record', async () => {
+  const backend = local({ folder: join(stage.folder, 'elections') })
+  onTestFinished(() => backend.close())
+  const lock = createElection({ name: 'shop.jobs.controls', backend })
+  const { token, signal } = await lock.campaign()
+  const to = JSON.stringify({
+    lastId: 0,
+    entries: [{ type: 'pause', job: 'report', from: 1, restoredAt: 2 }],
+  })
+  await backend.memo!.write(lock.name, { from: null, to, token }, { signal })
+  await lock.close()
+  const { code, stdout } = await mandateJob('resume', 'shop', 'report', '--json')
+  expect([code, JSON.parse(stdout)]).toMatchObject([0, { outcome: 'resumed', job: { pausedAt: null } }])
 })
 
 it('status offers to forget a job that nobody runs, and forget mentions a pause', async () => {

@@ -10,9 +10,9 @@ import { jobCommand, jobElection, listElection } from '../../../jobs/names.ts'
 import { JobOperator } from '../../../jobs/operator.ts'
 import { checkedBackend, checkJobName } from '../../../jobs/options.ts'
 import { readCommand, readControls, readJob, type DeadRuns } from '../../../jobs/read-jobs.ts'
-import type { JobRecord } from '../../../jobs/record.ts'
+import { recordOf, type JobRecord } from '../../../jobs/record.ts'
 import { StoredControls } from '../../../jobs/stored-controls.ts'
-import type { JobOutcome } from '../../../jobs/stored-job.ts'
+import { emptyRecord, type JobOutcome } from '../../../jobs/stored-job.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
 import { timeLimit } from '../../../waiting/within.ts'
 import { DeadLeaders } from '../../diagnosis/dead-leaders.ts'
@@ -97,8 +97,11 @@ export class RemoteJob {
       // A trigger is removed after its outcome is recorded, so it has to be read first.
       const controls = await readControls(backend, name, signal)
       const found = await readJob(backend, election, signal, controls, deadRuns)
-      this.#triggers = triggersIn(controlsOf(controls, job)).map(({ id }) => id)
-      return found
+      const own = controlsOf(controls, job)
+      this.#triggers = triggersIn(own).map(({ id }) => id)
+      // After a loss of data, any replica restores the pause, but only one that has the job restores its record.
+      const hasRestoredPause = own.some((entry) => entry.type === 'pause' && entry.restoredAt !== undefined)
+      return found ?? (hasRestoredPause ? recordOf(emptyRecord(job), own) : undefined)
     })
     if (record === undefined) throw await this.#ask((signal) => this.#unknownJob(signal))
     return record
