@@ -1,6 +1,6 @@
 import { databaseCapabilities, defineDatabase } from '../../../src/backends/database/define-database.ts'
 import type { DatabaseOptions, TableEnv } from '../../../src/backends/database/define-database.ts'
-import type { ElectionTable } from '../../../src/backends/database/election-table.ts'
+import type { ElectionTable, SyncRequest } from '../../../src/backends/database/election-table.ts'
 import type { Notices } from '../../../src/backends/database/notices.ts'
 import type { Backend, BackendCapabilities, BackgroundFailure } from '../../../src/contract/backend.ts'
 import { createElection, type Election } from '../../../src/election/election.ts'
@@ -24,6 +24,19 @@ export interface Fate {
   readonly aheadMs?: number
 }
 
+/** Replaces or adds members of a process's table. */
+export type Adapter = (table: ElectionTable, env: TableEnv) => Partial<ElectionTable>
+
+/** An adapter that collects the reads, renewals and bids of a process in `syncs`. */
+export const recording =
+  (syncs: SyncRequest[]): Adapter =>
+  (table) => ({
+    sync: (request, call) => {
+      syncs.push(request)
+      return table.sync(request, call)
+    },
+  })
+
 /** The real driver with its own clock, and a faulty connection to a model server. */
 export class ModelProcess {
   readonly id: string
@@ -44,6 +57,7 @@ export class ModelProcess {
     server: ModelServer,
     id: string,
     options: DatabaseOptions & { readonly clock?: ManualClock } = {},
+    adapt?: Adapter,
   ) {
     this.#server = server
     this.id = id
@@ -52,7 +66,7 @@ export class ModelProcess {
     this.clock.stepWall(server.clock.trueMs())
     const onBackgroundFailure = (failure: BackgroundFailure): void => void this.reports.push(failure)
     const all = { leaseMs: 1000, candidateId: id, onBackgroundFailure, ...options, clock: this.clock }
-    this.backend = defineDatabase(all, (o) => this.#connect(o), modelCapabilities)
+    this.backend = defineDatabase(all, (o) => this.#connect(o, adapt), modelCapabilities)
   }
 
   election(name: string, options: Pick<ElectionOptions, 'leaseMs' | 'exclusivity'> = {}): Election {
@@ -92,14 +106,20 @@ export class ModelProcess {
     this.#isCut = false
   }
 
-  #connect({ notices }: TableEnv): ElectionTable {
+  /** Gets a new connection without a break, which wakes all that listen for notices. */
+  reconnect(): void {
+    this.#notices?.received()
+  }
+
+  #connect(env: TableEnv, adapt: Adapter | undefined): ElectionTable {
+    const { notices } = env
     const { listeners, hasNotices } = this.#server
     const hear = (notice: string): void => this.#arrive(1, () => notices.received(notice))
     this.#notices = notices
     notices.arrive = hasNotices
     if (hasNotices) listeners.add(hear)
     const table = modelTable(this.#server, (operation, apply) => this.#send(operation, apply))
-    return { ...table, close: async () => void listeners.delete(hear) }
+    return { ...table, ...adapt?.(table, env), close: async () => void listeners.delete(hear) }
   }
 
   #send<T>(operation: keyof ElectionTable, apply: () => T): Promise<T> {

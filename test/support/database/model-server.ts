@@ -25,6 +25,8 @@ export class ModelServer {
   /** By candidate id. */
   readonly sessions = new Map<string, SessionRow>()
   readonly rows = new Map<string, StoredRow>()
+  /** The rows that an open transaction holds. Bids, releases and updates skip them. */
+  readonly locked = new Set<string>()
   readonly listeners = new Set<(notice: string) => void>()
   /** Like SQL tables, it knows when it is created for the first time. */
   hasExisted = false

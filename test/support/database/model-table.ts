@@ -13,14 +13,14 @@ export type Transport = <T>(operation: keyof ElectionTable, apply: () => T) => P
 
 /** `ElectionTable` in its plainest form. */
 export function modelTable(server: ModelServer, send: Transport): ElectionTable {
-  const { store, sessions, rows } = server
+  const { store, sessions, rows, locked } = server
   const tokenAbove = (token: bigint): bigint =>
     BigInt(server.nowUs) > token ? BigInt(server.nowUs) : token + 1n
 
   const bid = ({ id, candidateId: holder }: SessionIdentity, bids: readonly Bid[]): void => {
     for (const { name, token, above, metadata, exclusivity } of bids) {
       const row = server.read(name)
-      if (row.token !== token || row.lease !== null) continue
+      if (locked.has(name) || row.token !== token || row.lease !== null) continue
       server.write(rows, name, { name, token: tokenAbove(above), session: id, holder, metadata, exclusivity })
       server.announce('-', id, name)
     }
@@ -79,6 +79,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
     free: (session, releases) =>
       send('free', () =>
         releases.flatMap(({ name, token: seen, successor }) => {
+          if (locked.has(name)) return []
           const row = server.read(name)
           if (row.token !== seen || (row.session !== session && row.lease !== null)) return []
           const token = tokenAbove(seen)
@@ -90,7 +91,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
     publish: ({ name, token, session, metadata }) =>
       send('publish', () => {
         const row = rows.get(name)
-        if (row?.token !== token || row.session !== session) return false
+        if (locked.has(name) || row?.token !== token || row.session !== session) return false
         server.write(rows, name, { ...row, metadata })
         server.announce('-', session ?? '-', name)
         return true

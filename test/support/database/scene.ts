@@ -1,7 +1,7 @@
 import type { Leadership } from '../../../src/election/leadership.ts'
 import { advanceUntil, manualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
-import { ModelProcess } from './model-process.ts'
+import { ModelProcess, type Adapter } from './model-process.ts'
 import { ModelServer, type ServerKind } from './model-server.ts'
 
 export const LEASE_MS = 1000
@@ -11,8 +11,8 @@ export function scene(kind: ServerKind = {}) {
   const clock = manualClock()
   const server = new ModelServer(clock, kind)
   const random = seededRandom(1)
-  const start = (id: string, leaseMs = LEASE_MS): ModelProcess =>
-    new ModelProcess(server, id, { random, leaseMs })
+  const start = (id: string, leaseMs = LEASE_MS, adapt?: Adapter): ModelProcess =>
+    new ModelProcess(server, id, { random, leaseMs }, adapt)
 
   /** Advances the clock until `promise` settles. */
   const within = async <T>(ms: number, promise: Promise<T>): Promise<T> => {
