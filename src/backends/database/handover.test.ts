@@ -1,0 +1,114 @@
+/** Who goes first when a leader gives up its election. */
+import { describe, expect, it } from 'vitest'
+import type { ServerKind } from '../../../test/support/database/model-server.ts'
+import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { TAKES_TURNS } from '../../election/campaign.ts'
+
+/** `a` leads, and `b` and `c` are waiting. Of the two, `b` hears of each change first. */
+async function twoStandbys(kind: ServerKind = {}) {
+  const stage = scene(kind)
+  const [a, b, c] = [stage.start('a'), stage.start('b'), stage.start('c')]
+  const leadership = await stage.lead(a)
+  const campaigns = { b: b.election('job').campaign(), c: c.election('job').campaign() }
+  await stage.clock.advanceAsync(50)
+  return { ...stage, a, b, c, leadership, campaigns }
+}
+
+describe('a transfer', () => {
+  it('lets the successor lead at once, ahead of a faster standby', async () => {
+    const { within, c, leadership, campaigns } = await twoStandbys()
+    c.fate = () => ({ requestMs: 10 })
+    const [answer, next] = await within(50, Promise.all([leadership.transfer('c'), campaigns.c]))
+    expect([answer, next.isValid()]).toEqual(['done', true])
+  })
+
+  it('to a candidate that is not waiting is refused, and reserves nothing', async () => {
+    const { within, leadership, campaigns } = await twoStandbys()
+    const [answer] = await within(50, Promise.all([leadership.transfer('nobody'), campaigns.b]))
+    expect(answer).toBe('refused')
+  })
+
+  it.each([0, -3_600_000])(
+    "to a dead successor holds the others back for three tenths of a lease (the server's clock steps by %i ms)",
+    async (stepMs) => {
+      const { clock, server, within, c, leadership, campaigns } = await twoStandbys()
+      c.cut()
+      clock.stepWall(stepMs)
+      await within(50, leadership.transfer('c'))
+      await clock.advanceAsync(0.25 * LEASE_MS)
+      expect(server.read('job').session).toBeNull()
+      expect((await within(0.1 * LEASE_MS, campaigns.b)).isValid()).toBe(true)
+    },
+  )
+
+  it('that is long past does not delay a new candidate', async () => {
+    const { clock, start, within, b, c, leadership } = await twoStandbys()
+    for (const dead of [b, c]) dead.cut()
+    await within(50, leadership.transfer('c'))
+    await clock.advanceAsync(0.3 * LEASE_MS)
+    expect((await within(50, start('d').election('job').campaign())).isValid()).toBe(true)
+  })
+
+  it('can name a process that is waiting out the loss of its session', async () => {
+    const { clock, server, within, c, leadership } = await twoStandbys()
+    c.cut()
+    await clock.advanceAsync(3.1 * LEASE_MS)
+    server.sessions.delete('c')
+    c.heal()
+    await clock.advanceAsync(0.7 * LEASE_MS)
+    expect(await within(50, leadership.transfer('c'))).toBe('done')
+  })
+})
+
+describe('a leader that resigns and campaigns again', () => {
+  interface Term {
+    readonly ledMs: number
+    readonly hasNotices?: boolean
+    readonly isAsked?: boolean
+    readonly isJob?: boolean
+  }
+
+  // With a lease of 30 s, standbys poll every 3 s, and sessions are renewed every 10 s.
+  it.for<[number, string, Term]>([
+    [100, 'notices arrive', { ledMs: 5000, hasNotices: true }],
+    [3100, 'standbys poll', { ledMs: 5000 }],
+    [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9950 }],
+    [1000, 'standbys poll, but it has led no longer than that', { ledMs: 1000 }],
+    [3100, 'an operator has asked, however briefly it has led', { ledMs: 1000, isAsked: true }],
+    [100, 'it does not matter who leads, as with a job', { ledMs: 5000, isJob: true }],
+  ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
+    const { ledMs, hasNotices = false, isAsked = false, isJob = false } = term
+    const { clock, start, within } = scene({ hasNotices })
+    const [a, b] = [start('a', 30_000), start('b', 30_000)]
+    const election = a.election('job')
+    const options = { [TAKES_TURNS]: !isJob, onHandoverRequest: () => undefined }
+    const leadership = await within(50, election.campaign(options))
+    const { token } = leadership
+    void b.election('job').campaign()
+    await clock.advanceAsync(50)
+    b.cut()
+    if (isAsked) void start('operator').backend.requestHandover!({ election: 'job', token, to: null }, {})
+    await clock.advanceAsync(50)
+    // A process reads its mailbox when it reconnects.
+    a.reconnect()
+    await clock.advanceAsync(ledMs - 100)
+    await within(50, leadership.resign())
+    const resignedAtMs = clock.trueMs()
+    await clock.advanceAsync(60)
+    await within(5000, election.campaign(options))
+    expect(clock.trueMs() - resignedAtMs).toBeCloseTo(waitMs, -2)
+  })
+})
+
+it('a standby that gives up and campaigns again does not hold back', async () => {
+  const { clock, start, within, lead } = scene()
+  const leadership = await lead(start('a'))
+  const election = start('b').election('job')
+  const stop = new AbortController()
+  const cancelled = election.campaign({ signal: stop.signal })
+  await clock.advanceAsync(50)
+  stop.abort()
+  await expect(within(10, cancelled)).rejects.toMatchObject({ code: 'CANCELLED' })
+  await within(10, leadership.resign())
+  expect((await within(20, election.campaign())).isValid()).toBe(true)
+})

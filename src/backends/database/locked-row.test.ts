@@ -1,0 +1,127 @@
+/** An open transaction holds the row of an election, so that writes to it are skipped. */
+import { describe, expect, it } from 'vitest'
+import { recording } from '../../../test/support/database/model-process.ts'
+import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import type { SyncRequest } from './election-table.ts'
+
+/** `a` leads `job`, whose row has just been locked. */
+async function lockedLeader() {
+  const stage = scene()
+  const a = stage.start('a')
+  const leadership = await stage.lead(a)
+  stage.server.locked.add('job')
+  a.requests.length = 0
+  const unlockIn = (ms: number): void => void stage.clock.setTimer(ms, () => stage.server.locked.clear())
+  return { ...stage, a, leadership, unlockIn }
+}
+
+describe('a release', () => {
+  it('waits out a short lock without a report', async () => {
+    const { server, within, a, leadership, unlockIn } = await lockedLeader()
+    unlockIn(200)
+    await within(LEASE_MS / 2, leadership.resign())
+    expect([server.read('job').session, a.reports]).toEqual([null, []])
+  })
+
+  it('reports a lasting lock after five retries, and frees the election when the lock is gone', async () => {
+    const { start, within, lead, a, leadership, unlockIn } = await lockedLeader()
+    unlockIn(2 * LEASE_MS)
+    await within(LEASE_MS, leadership.resign())
+    expect(a.requests.filter((each) => each === 'free')).toHaveLength(6)
+    expect(a.reports).toMatchObject([{ error: { code: 'BACKEND_UNAVAILABLE', kind: 'locked' } }])
+    expect((await lead(start('b'))).token).toBeGreaterThan(leadership.token)
+  })
+
+  it('frees the win of a cancelled bid that was waiting for the lock', async () => {
+    const { clock, server, start, within, lead } = scene()
+    const a = start('a')
+    await lead(a, 'other')
+    const stop = new AbortController()
+    const lateBid = a.next('sync', { requestMs: 0.6 * LEASE_MS }, { skip: 1 })
+    const cancelled = a.election('job').campaign({ signal: stop.signal })
+    await within(50, lateBid)
+    server.locked.add('job')
+    clock.setTimer(0.55 * LEASE_MS, () => server.locked.clear())
+    stop.abort()
+    await expect(within(LEASE_MS, cancelled)).rejects.toMatchObject({ code: 'CANCELLED' })
+    await clock.advanceAsync(LEASE_MS)
+    expect((await within(50, start('b').election('job').campaign())).isValid()).toBe(true)
+  })
+})
+
+describe('proclaim()', () => {
+  it('waits out a short lock', async () => {
+    const { server, within, leadership, unlockIn } = await lockedLeader()
+    unlockIn(200)
+    expect(await within(LEASE_MS / 2, leadership.proclaim({ url: 'new' }))).toBe('done')
+    expect(server.read('job').metadata).toBe('{"url":"new"}')
+  })
+
+  it('gives up on a lasting lock after five retries, and the leadership continues', async () => {
+    const { within, a, leadership } = await lockedLeader()
+    expect(await within(0.6 * LEASE_MS, leadership.proclaim({ url: 'new' }))).toBe('unknown')
+    expect(a.requests.filter((each) => each === 'publish')).toHaveLength(6)
+    expect(leadership.isValid()).toBe(true)
+  })
+
+  it('does not take a deleted row for a locked one', async () => {
+    const { server, within, leadership } = await lockedLeader()
+    server.locked.clear()
+    server.rows.delete('job')
+    expect(await within(50, leadership.proclaim({ url: 'new' }))).toBe('was-not-holder')
+    expect(leadership.isValid()).toBe(false)
+  })
+})
+
+describe('a candidate for a vacant election', () => {
+  /** `a` campaigns for `job`, whose row is locked. */
+  function blockedCandidate() {
+    const stage = scene()
+    const syncs: SyncRequest[] = []
+    const a = stage.start('a', LEASE_MS, recording(syncs))
+    const bids = () => syncs.flatMap(({ renewal }) => renewal?.bids ?? [])
+    stage.server.locked.add('job')
+    return { ...stage, a, bids, campaign: a.election('job').campaign() }
+  }
+
+  it('tells the table from its second bid on that no rival is in the way', async () => {
+    const { clock, bids } = blockedCandidate()
+    await clock.advanceAsync(60)
+    expect(bids().slice(0, 2)).toMatchObject([{ isBlocked: false }, { isBlocked: true }])
+  })
+
+  it('backs off, reports the lock once after a lease, and leads when it is gone', async () => {
+    const { clock, server, within, a, bids, campaign } = blockedCandidate()
+    await clock.advanceAsync(LEASE_MS)
+    expect(a.reports).toEqual([])
+    await clock.advanceAsync(LEASE_MS)
+    expect(a.reports.map(({ error }) => String(error))).toEqual([
+      expect.stringContaining("nobody leads 'job', but an open transaction holds its row"),
+    ])
+    expect(bids().length).toBeLessThan(25)
+    server.locked.clear()
+    expect((await within(250, campaign)).isValid()).toBe(true)
+  })
+
+  it('does not blame a lock for a pause of its own process', async () => {
+    const { clock, server, within, a, bids, campaign } = blockedCandidate()
+    await within(50, a.next('sync', {}, { skip: 3 }))
+    expect(bids()).toHaveLength(1)
+    await a.clock.stallAsync(1.1 * LEASE_MS)
+    await clock.advanceAsync(5)
+    server.locked.clear()
+    await within(5 * LEASE_MS, campaign)
+    expect(a.reports.map(({ during }) => during)).not.toContain('waiting for a transaction to end')
+  })
+
+  it('does not take the deletion of the vacant row for a loss of data', async () => {
+    const { clock, server, start, within, lead } = scene()
+    await within(50, (await lead(start('a'))).resign())
+    server.locked.add('job')
+    const campaign = start('b').election('job').campaign()
+    await clock.advanceAsync(50)
+    server.rows.delete('job')
+    server.locked.clear()
+    expect((await within(250, campaign)).isValid()).toBe(true)
+  })
+})

@@ -1,0 +1,96 @@
+import { describe, expect, it } from 'vitest'
+import type { ModelProcess } from '../../../test/support/database/model-process.ts'
+import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { isStandby, memoName, TOKEN_FLOOR } from './row-names.ts'
+
+function sweptScene() {
+  const stage = scene()
+  const { server, within } = stage
+  return {
+    ...stage,
+    /** Adds a row that was released long ago. */
+    plant: (name: string, token: bigint, metadata: string | null = null): void =>
+      void server.rows.set(name, { name, token, session: null, holder: null, metadata }),
+    /** Opens a session and closes it at once, as a short-lived process does. */
+    visit: async ({ id, backend }: ModelProcess): Promise<void> => {
+      const share = await within(50, backend.share({ candidateId: id }, {}))
+      await within(50, share.leave({}))
+    },
+  }
+}
+
+describe('a sweep', () => {
+  it('takes two requests every sixty leases if there is nothing to delete', async () => {
+    const { clock, start, within } = scene()
+    const a = start('a')
+    await within(50, a.backend.share({ candidateId: 'a' }, {}))
+    a.requests.length = 0
+    await clock.advanceAsync(65 * LEASE_MS)
+    expect(a.requests.filter((each) => each !== 'sync')).toEqual(['purge', 'list', 'purge', 'list'])
+  })
+
+  it.each([0, LEASE_MS])('follows ten to thirteen leases after a release (led for %i ms)', async (ledMs) => {
+    const { clock, server, start, within, lead } = scene()
+    const leadership = await lead(start('a'))
+    await clock.advanceAsync(ledMs)
+    await within(10, leadership.resign())
+    await clock.advanceAsync(10 * LEASE_MS - 10)
+    expect(server.rows.has('job')).toBe(true)
+    await clock.advanceAsync(3 * LEASE_MS)
+    expect(server.rows.has('job')).toBe(false)
+  })
+
+  it('of a short-lived process reads one page, and its next one continues there', async () => {
+    const { clock, server, start, plant, visit } = sweptScene()
+    for (let index = 0; index < 300; index++) plant(memoName(`job-${index}`), 0n, 'kept')
+    plant('old', 1n)
+    const a = start('a')
+    await visit(a)
+    expect(server.rows.has('old')).toBe(true)
+    await clock.advanceAsync(2 * LEASE_MS)
+    await visit(a)
+    expect(server.rows.has('old')).toBe(false)
+  })
+
+  it('keeps the row of a standby, however long it has been waiting', async () => {
+    const { clock, server, start, lead, visit } = sweptScene()
+    await lead(start('a'))
+    void start('b').election('job').campaign()
+    await clock.advanceAsync(11 * LEASE_MS)
+    await visit(start('c'))
+    expect([...server.rows.keys()].filter(isStandby)).toHaveLength(1)
+  })
+
+  it('does not delete an election whose release has been held up', async () => {
+    const { server, start, plant, visit } = sweptScene()
+    plant('led until now', 1n, '{}')
+    server.locked.add('led until now')
+    await visit(start('a'))
+    expect(server.rows.has('led until now')).toBe(true)
+  })
+})
+
+describe('the floor of tokens', () => {
+  it.each([
+    ['rises to the highest token that is deleted', '5', '30'],
+    ['never falls', '70', '70'],
+  ])('%s', async (_, before, after) => {
+    const { server, start, plant, visit } = sweptScene()
+    plant(TOKEN_FLOOR, 0n, before)
+    plant('first', 10n)
+    plant('second', 30n)
+    plant('third', 20n)
+    await visit(start('a'))
+    expect([server.rows.has('second'), server.read(TOKEN_FLOOR).metadata]).toEqual([false, after])
+  })
+
+  it('keeps a row from being deleted if a rival has raised it less far in the meantime', async () => {
+    const { server, start, plant, visit } = sweptScene()
+    await visit(start('first user'))
+    plant('old', 30n)
+    const a = start('a')
+    void a.next('swap').then(() => plant(TOKEN_FLOOR, 0n, '20'))
+    await visit(a)
+    expect([server.rows.has('old'), server.read(TOKEN_FLOOR).metadata]).toEqual([true, '20'])
+  })
+})
