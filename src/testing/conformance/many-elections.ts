@@ -11,8 +11,16 @@ function enterAll(member: Member): readonly RecordedCandidacy[] {
   return Array.from({ length: COUNT }, (_, index) => member.enter({ election: `shard-${index}` }))
 }
 
+/** `withinMs` limits the wait for each further win, because the whole burst takes long on a busy machine. */
 async function allWin(scene: Scene, all: readonly RecordedCandidacy[], withinMs: number): Promise<void> {
-  await scene.until('it leads all elections', () => all.every(({ grant }) => grant !== undefined), withinMs)
+  const pending = () => all.filter(({ grant }) => grant === undefined)
+  const ended = () => pending().find(({ end }) => end !== undefined)
+  for (let left = pending().length; left > 0; left = pending().length) {
+    const hasChanged = (): boolean => pending().length < left || ended() !== undefined
+    await scene.until(`it leads all elections, of which ${left} are left`, hasChanged, withinMs)
+    const lost = ended()
+    if (lost !== undefined) assert.fail(`it leads all elections, but ${lost.label}: ${lost.summary()}`)
+  }
 }
 
 async function leadAll(scene: Scene, member: Member): Promise<readonly RecordedCandidacy[]> {

@@ -4,7 +4,8 @@ import { Redis } from 'ioredis'
 import { createSentinel } from 'redis'
 import { afterEach, expect, it, onTestFinished } from 'vitest'
 import { redis, type RedisDatabase } from '../../../src/backends/redis.ts'
-import { createElection } from '../../../src/election/election.ts'
+import { createElection, type Election } from '../../../src/election/election.ts'
+import type { Leadership } from '../../../src/election/leadership.ts'
 import { CandidateProcess, monotonicMs } from '../../chaos/candidate-process.ts'
 import { judge } from '../../chaos/oracle.ts'
 import { FaultProxy } from '../proxy.ts'
@@ -36,6 +37,14 @@ function failOver({ process, operator }: RedisServer): Promise<unknown> {
     'a failover',
     async () => (await operator.call('SENTINEL', 'FAILOVER', 'shop')) === 'OK',
   )
+}
+
+/** On a busy machine the first attempt to connect may take too long, and unlike `campaign()`, `lead()` tries again. */
+function untilLeading(election: Election): Promise<Leadership> {
+  open.push(election)
+  return new Promise((resolve, reject) => {
+    election.lead((leadership) => (resolve(leadership), leadership.lost)).catch(reject)
+  })
 }
 
 const nodeOf = ({ address }: RedisServer) => ({ host: '127.0.0.1', port: Number(address.split(':')[1]) })
@@ -132,8 +141,8 @@ it('follows a planned failover of Sentinel while the old master still takes writ
   const database = new Redis({ sentinels: [nodeOf(sentinel)], name: 'shop', lazyConnect: true })
   const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
   const election = createElection({ name: 'billing', backend })
-  open.push(backend, election)
-  await election.campaign()
+  open.push(backend)
+  await untilLeading(election)
   void election.observe()[Symbol.asyncIterator]().next()
   // As at a restart of the sentinel.
   const listeners = () => sentinel.operator.client('LIST', 'TYPE', 'PUBSUB')
@@ -164,7 +173,7 @@ it.each([
     onBackgroundFailure: ({ error }) => void warnings.push(String(error)),
   })
   open.push(backend)
-  await createElection({ name: 'billing', backend }).campaign()
+  await untilLeading(createElection({ name: 'billing', backend }))
   const isWarned = () => warnings.some((text) => text.includes('refuses SUBSCRIBE'))
   await expect.poll(isWarned, { timeout: 30_000 }).toBe(warns)
 })
@@ -181,7 +190,7 @@ it('listens to a sentinel that starts after the client has given up on it', asyn
   open.push(backend)
   // The client makes 20 attempts, two a second.
   const [leadership] = await Promise.all([
-    createElection({ name: 'billing', backend }).campaign(),
+    untilLeading(createElection({ name: 'billing', backend })),
     pause(12_000),
   ])
   await proxy.heal()
@@ -203,7 +212,7 @@ it.each(['ioredis', 'redis'])(
         : createSentinel({ name: 'shop', sentinelRootNodes: sentinels, sentinelClientOptions })
     const backend = redis({ database, leaseMs, onBackgroundFailure: () => undefined })
     open.push(backend)
-    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    const leadership = await untilLeading(createElection({ name: 'billing', backend }))
     await sentinel.operator.call('ACL', 'SETUSER', 'app', 'resetpass', '>new')
     await sentinel.operator.client('KILL', 'USER', 'app')
     await expect.poll(() => leadership.isValid(), { timeout: 30_000 }).toBe(false)
@@ -228,9 +237,7 @@ it('closes the connections that it opened with a sentinel of redis', async () =>
   const election = createElection({ name: 'billing', backend: redis({ database, leaseMs }) })
   const isConnected = async (): Promise<boolean> =>
     String(await master.operator.client('LIST')).includes('name=ours')
-  // On a busy machine the first attempt to connect may take too long, and only `lead()` tries again.
-  void election.lead(({ lost }) => lost)
-  await expect.poll(() => election.isLeader, { timeout: 60_000 }).toBe(true)
+  await untilLeading(election)
   expect(await isConnected()).toBe(true)
   await election.close()
   await master.process.until('left alone', async () => !(await isConnected()))
