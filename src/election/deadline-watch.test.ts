@@ -63,6 +63,20 @@ describe('DeadlineWatch', () => {
     expect(expired).toEqual(['early at 200', 'between at 500', 'late at 1000'])
   })
 
+  it('still fires for a deadline after another one was removed', () => {
+    const { clock, watch, deadline, expired } = scene()
+    deadline('kept', 1000)
+    watch.remove(deadline('removed', 500))
+    clock.advance(2000)
+    expect(expired).toEqual(['kept at 1000'])
+  })
+
+  it('sets no timer while it has no deadline', () => {
+    const { clock, watch } = scene()
+    watch.lookSoon()
+    expect(clock.pendingTimers()).toBe(0)
+  })
+
   it('checks at intervals, because timers do not run while the machine is suspended', () => {
     const { clock, deadline, expired } = scene()
     const entry = deadline('a', 1000, 125)

@@ -265,11 +265,12 @@ describe('resign()', () => {
 
 describe('transfer()', () => {
   it('is refused after the deadline, and the signal aborts before the answer', async () => {
-    const { leadership, clock } = await leading()
+    const { candidacy, leadership, clock } = await leading()
     const seen = journal(leadership)
     clock.stall(2000)
     expect(await leadership.transfer('you')).toBe('refused')
     expect(seen).toEqual(['abort, valid false', 'lost expired, aborted true'])
+    expect(candidacy.calls).not.toContain('transfer you')
   })
 
   it('ends the leadership before the arbiter is asked', async () => {
@@ -297,12 +298,18 @@ describe('transfer()', () => {
 
   it('throws for its own id, an invalid id and a backend without transfer, and changes nothing', async () => {
     const { leadership } = await leading()
-    await expect(leadership.transfer('me')).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+    await expect(leadership.transfer('me')).rejects.toMatchObject({
+      code: 'INVALID_OPTIONS',
+      details: { option: 'to' },
+    })
     await expect(leadership.transfer('')).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
     expect(leadership.isValid()).toBe(true)
     const without = await leading(new ScriptedArbiter({ transfer: 'none', proclaim: false }))
     await expect(without.leadership.transfer('you')).rejects.toMatchObject({ code: 'UNSUPPORTED' })
-    await expect(without.leadership.proclaim({})).rejects.toMatchObject({ code: 'UNSUPPORTED' })
+    await expect(without.leadership.proclaim({})).rejects.toMatchObject({
+      code: 'UNSUPPORTED',
+      details: { feature: 'proclaim' },
+    })
     expect(without.leadership.isValid()).toBe(true)
   })
 

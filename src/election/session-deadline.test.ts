@@ -7,8 +7,8 @@ import { ScriptedArbiter } from '../../test/support/scripted-arbiter.ts'
 /** With a lease of 1000 ms, a holder counts 1000 * (1 - 0.001) - 1. */
 const VALID_MS = 998
 
-async function leadingMany(count: number) {
-  const arbiter = new ScriptedArbiter({}, { tellsTogether: true })
+async function leadingMany(count: number, { tellsTogether = true } = {}) {
+  const arbiter = new ScriptedArbiter({}, { tellsTogether })
   const { clock } = arbiter
   const lead = async (name: string): Promise<Leadership> => {
     const campaign = createElection({ name, backend: arbiter.backend }).campaign()
@@ -124,6 +124,13 @@ describe('a session with onRenewed', () => {
     expect(clock.pendingTimers()).toBe(0)
   })
 
+  it('still aborts a leadership at its deadline after another one was resigned', async () => {
+    const { clock, leaderships } = await leadingMany(2)
+    await leaderships[0]?.resign()
+    await clock.advanceAsync(VALID_MS)
+    expect(leaderships[1]?.signal.aborted).toBe(true)
+  })
+
   it('counts from the renewal of the win if it led nothing before', async () => {
     const { clock, lead, leaderships } = await leadingMany(1)
     await leaderships[0]?.resign()
@@ -140,5 +147,17 @@ describe('a session with onRenewed', () => {
     renewAll()
     unsubscribe('mandate:renewed', listener)
     expect(heard).toMatchObject([{ election: 'job-0' }, { election: 'job-1' }, { election: 'job-2' }])
+  })
+})
+
+describe('a session whose elections each have their own lease', () => {
+  it('does not extend one leadership by the win or the renewal of another', async () => {
+    const { arbiter, clock, lead, leaderships, renewal } = await leadingMany(1, { tellsTogether: false })
+    clock.advance(400)
+    leaderships.push(await lead('second'))
+    clock.advance(400)
+    arbiter.candidacy.on.renewed(renewal())
+    await clock.advanceAsync(VALID_MS - 800)
+    expect(leaderships.map((each) => each.signal.aborted)).toEqual([true, false])
   })
 })

@@ -3,6 +3,7 @@ import type {
   BackendCapabilities,
   BackendDriver,
   BackgroundFailure,
+  Cancellable,
   Candidacy,
   CandidacyEvents,
   CandidacyRequest,
@@ -31,6 +32,9 @@ export class ScriptedCandidacy implements Candidacy {
   readonly request: CandidacyRequest
   readonly on: CandidacyEvents
   readonly calls: string[] = []
+  /** The signals that `transfer()` and `proclaim()` were given. */
+  readonly signals: (AbortSignal | undefined)[] = []
+  hasReported = false
   /** The answer of `leave()`. A test may replace it. */
   leaves: () => Promise<'left' | 'was-not-holder' | 'unknown'> = () => Promise.resolve('left')
   transfers: () => Promise<'done' | 'refused' | 'unknown'> = () => Promise.resolve('refused')
@@ -56,12 +60,14 @@ export class ScriptedCandidacy implements Candidacy {
     return this.leaves()
   }
 
-  transfer(to: string): Promise<'done' | 'refused' | 'unknown'> {
+  transfer(to: string, { signal }: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
+    this.signals.push(signal)
     this.calls.push(`transfer ${to}`)
     return this.transfers()
   }
 
-  proclaim(metadata: Metadata): Promise<'done' | 'was-not-holder' | 'unknown'> {
+  proclaim(metadata: Metadata, { signal }: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'> {
+    this.signals.push(signal)
     this.calls.push(`proclaim ${JSON.stringify(metadata)}`)
     return Promise.resolve('done')
   }
