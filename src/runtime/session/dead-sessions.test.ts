@@ -3,18 +3,20 @@ import { memoryCapabilities } from '../../backends/memory/driver.ts'
 import { createElection } from '../../election/election.ts'
 import type { ElectionOptions } from '../../election/options.ts'
 import type { DeadNeighbour, Neighbours, SessionNote } from '../../seams/neighbours.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
 import { defineStore } from '../define-store.ts'
-import type { StoreDriver } from './store-driver.ts'
+import type { SessionDriver, StoreDriver } from './store-driver.ts'
 
 class FakeNeighbours implements Neighbours {
   readonly notes = new Map<object, SessionNote>()
   readonly dead = new Set<DeadNeighbour>()
   readonly watchers = new Set<(neighbour: DeadNeighbour) => void>()
   looks = 0
+  writes = 0
 
   openSlot() {
     const slot = {
-      write: (note: SessionNote) => void this.notes.set(slot, note),
+      write: (note: SessionNote) => void (this.writes++, this.notes.set(slot, note)),
       withdraw: () => void this.notes.delete(slot),
     }
     return slot
@@ -38,8 +40,20 @@ class FakeNeighbours implements Neighbours {
   }
 }
 
+const grantingSession: SessionDriver = {
+  scope: 'ours',
+  grantedMs: 600_000,
+  acquire: () => Promise.resolve(1n),
+  release: () => Promise.resolve('released'),
+  close: () => Promise.resolve(),
+}
+
 /** A store in which every candidate wins, and which lists the requests that it gets. */
-function scene(release: StoreDriver['releaseSession'] = () => Promise.resolve('released')) {
+function scene(
+  release: StoreDriver['releaseSession'] = () => Promise.resolve('released'),
+  replaced: Partial<StoreDriver> = {},
+) {
+  const clock = manualClock()
   const neighbours = new FakeNeighbours()
   const requests: string[] = []
   const driver: StoreDriver = {
@@ -50,24 +64,22 @@ function scene(release: StoreDriver['releaseSession'] = () => Promise.resolve('r
     open: () => {
       requests.push('open')
       return Promise.resolve({
-        scope: 'ours',
-        grantedMs: 600_000,
+        ...grantingSession,
         acquire: ({ election }) => (requests.push(`acquire ${election}`), Promise.resolve(1n)),
-        release: () => Promise.resolve('released'),
         ticket: (held) => ({ session: held.join() }),
-        close: () => Promise.resolve(),
       })
     },
+    ...replaced,
   }
   const timing = { leaseMs: 600_000, maxClockDrift: 0.001, tickMs: 1 }
-  const backend = defineStore(() => driver, { timing, neighbours, defaultCandidateId: 'me' })
+  const backend = defineStore(() => driver, { clock, timing, neighbours, defaultCandidateId: 'me' })
   onTestFinished(() => backend.close())
   const lead = async (name: string, options: Partial<ElectionOptions> = { releaseOnExit: true }) => {
     const election = createElection({ name, backend, ...options })
     await election.campaign()
     return election
   }
-  return { backend, neighbours, requests, lead }
+  return { backend, clock, neighbours, requests, lead }
 }
 
 it('neither leaves a note nor looks for neighbours without releaseOnExit', async () => {
@@ -90,11 +102,26 @@ it('leaves a note only while every election of the session has releaseOnExit', a
   expect([neighbours.notes.size, neighbours.watchers.size]).toEqual([0, 0])
 })
 
-it('keeps the ticket in its note up to date', async () => {
-  const { neighbours, lead } = scene()
-  await Promise.all([lead('a'), lead('b')])
-  const note = { scope: 'ours', candidateId: 'me', leaseMs: 600_000, ticket: { session: 'a,b' } }
-  await expect.poll(() => [...neighbours.notes.values()]).toEqual([note])
+it('leaves no note for a session without a ticket', async () => {
+  const open: StoreDriver['open'] = () => Promise.resolve(grantingSession)
+  const { neighbours, lead } = scene(undefined, { open })
+  await lead('a')
+  expect(neighbours.notes.size).toBe(0)
+})
+
+it('keeps the ticket in its note up to date, with one write for a single win and two for a burst', async () => {
+  const { clock, neighbours, lead } = scene()
+  const writes = []
+  await lead('a')
+  for (const names of [['b'], ['c', 'd', 'e', 'f']]) {
+    await clock.advanceAsync(0)
+    neighbours.writes = 0
+    for (const name of names) await lead(name)
+    await clock.advanceAsync(0)
+    writes.push(neighbours.writes)
+  }
+  const note = { scope: 'ours', candidateId: 'me', leaseMs: 600_000, ticket: { session: 'a,b,c,d,e,f' } }
+  expect([writes, [...neighbours.notes.values()]]).toEqual([[1, 2], [note]])
 })
 
 it('releases a dead predecessor before it opens a session, and other dead neighbours before it campaigns', async () => {
@@ -120,6 +147,37 @@ it('campaigns although a release fails, and keeps that note for others', async (
   neighbours.dies('predecessor', { candidateId: 'me' })
   expect((await lead('a')).isLeader).toBe(true)
   expect(neighbours.dead.size).toBe(1)
+})
+
+it('campaigns after 3 s if the store does not say whether a dead predecessor belongs to it', async () => {
+  let signal: AbortSignal | undefined
+  const { clock, neighbours, requests, lead } = scene(undefined, {
+    scope: (o) => new Promise(() => (signal = o.signal)),
+  })
+  neighbours.dies('predecessor', { candidateId: 'me' })
+  void lead('a')
+  await clock.advanceAsync(2999)
+  expect(requests).toEqual([])
+  await clock.advanceAsync(2)
+  expect([signal?.aborted, requests]).toEqual([true, ['open', 'release predecessor', 'acquire a']])
+})
+
+it('does not ask for the scope if no predecessor has died', async () => {
+  let asked = 0
+  await scene(undefined, { scope: () => (asked++, Promise.resolve('ours')) }).lead('a')
+  expect(asked).toBe(0)
+})
+
+it('lets a campaign be cancelled while the release of a neighbour hangs', async () => {
+  const { backend, clock, neighbours } = scene(() => new Promise(() => undefined))
+  neighbours.dies('neighbour')
+  const stop = new AbortController()
+  const campaign = createElection({ name: 'a', backend, releaseOnExit: true }).campaign({
+    signal: stop.signal,
+  })
+  await clock.advanceAsync(10)
+  stop.abort()
+  await expect(campaign).rejects.toMatchObject({ code: 'CANCELLED' })
 })
 
 it('cancels a release that hangs when the backend closes', async () => {

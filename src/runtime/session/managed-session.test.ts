@@ -250,6 +250,34 @@ describe('closing', () => {
   })
 })
 
+it('refuses a second candidacy in the same election, which would share the lease of the first', async () => {
+  const { clock, session, heard, enter } = alone({})
+  session.keep({ capabilities, candidateId: 'me' })
+  enter('e')
+  enter('e')
+  await clock.advanceAsync(0)
+  expect(heard.toSorted()).toEqual(['ended refused', 'won 1'])
+})
+
+it('gives a token the scope of its election, if the store has one for each', async () => {
+  const { lead } = stage(() => sessionWith(), { scopeOf: (election) => `store/${election}` })
+  expect((await lead('e')).tokenScope).toBe('store/e')
+})
+
+it('lets a candidate observe an election through its session, until that closes', async () => {
+  const heard: string[] = []
+  const observe: StoreDriver['observe'] = (_, on) => (on.vacant(), { close: () => void heard.push('closed') })
+  const { backend } = stage(() => sessionWith(), { observe })
+  const { session } = await backend.share({ candidateId: 'me', leaseMs: 1000 }, {})
+  session.observe('e', {
+    vacant: () => void heard.push('vacant'),
+    led: () => undefined,
+    unknown: () => undefined,
+  })
+  await backend.close()
+  expect(heard).toEqual(['vacant', 'closed'])
+})
+
 it('an error that a driver throws refuses the candidacy, like a rejection', async () => {
   const { clock, heard, enter } = alone({
     acquire: () => {
