@@ -66,6 +66,14 @@ describe('a candidate with a watch that includes the new record', () => {
     expect(the(m.sees(foreign, 2), 'lost').reason).toBe('revoked')
   })
 
+  it('does not doubt its write for a hint without a record', () => {
+    const m = machine()
+    m.input({ type: 'start' })
+    m.sees(null, 0)
+    m.hint()
+    expect(types(m.applied(1))).toEqual(['won', 'arm', 'arm'])
+  })
+
   it('recognises the report of its own win', () => {
     const m = machine()
     m.input({ type: 'start' })

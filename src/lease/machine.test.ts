@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { isMandateError } from '../errors.ts'
 import { freeing, leftBehind } from './leaving.ts'
-import type { LeaseInput } from './machine-types.ts'
 import {
   armed,
   foreign,
@@ -115,6 +114,13 @@ describe('a candidate', () => {
     expect(types(m.hint({ record: free, version: 6, token: 6n }))).toContain('write')
   })
 
+  it('does not wait after a restore if the record that it overwrote was released', () => {
+    const m = machine()
+    m.input({ type: 'start' })
+    m.sees({ ...free, preferred: 'c' }, 5)
+    expect(types(m.hint({ record: { ...free, transitions: 3 }, version: 6, token: 6n }))).toEqual(['write'])
+  })
+
   it('waits for the lease in the record, not for its own', () => {
     const m = machine()
     m.input({ type: 'start' })
@@ -137,13 +143,19 @@ describe('a candidate', () => {
     expect(types(m.timer('look'))).toEqual(['read'])
   })
 
-  it('uses its own lease for a record without one', () => {
-    const m = machine()
-    m.input({ type: 'start' })
-    m.sees({ ...foreign, leaseMs: Number.NaN }, 5)
-    m.at(SILENCE_MS)
-    expect(types(m.timer('look'))).toEqual(['write'])
-  })
+  it.each([Number.NaN, 0, -1, Infinity])(
+    'waits for its own lease if the record has a lease of %d',
+    (leaseMs) => {
+      const m = machine()
+      m.input({ type: 'start' })
+      m.sees({ ...foreign, leaseMs }, 5)
+      m.at(SILENCE_MS - 1)
+      expect(types(m.timer('look'))).toEqual(['read'])
+      m.sees({ ...foreign, leaseMs }, 5)
+      m.at(SILENCE_MS)
+      expect(types(m.timer('look'))).toEqual(['write'])
+    },
+  )
 
   it('reads again at once when a watch hints at a change', () => {
     const m = machine()
@@ -236,16 +248,11 @@ describe('a candidate', () => {
     expect(types(preferred.sees({ ...free, preferred: 'a' }, 5))).toEqual(['write'])
   })
 
-  it('ignores answers to earlier requests', () => {
+  it('stops if the store rejects its write', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(null, 0)
-    const stale: LeaseInput<number> = {
-      type: 'read-done',
-      request: 1,
-      outcome: { is: 'read', record: null, version: 0, token: 0n },
-    }
-    expect(m.input(stale)).toEqual([])
+    expect(m.rejected('quota')).toEqual([{ type: 'failed', error: 'quota' }])
   })
 })
 
@@ -276,12 +283,6 @@ describe('a holder', () => {
     expect(armed(m.timer('deadline'), 'deadline')).toEqual([3, 3])
     m.at(VALIDITY_MS)
     expect(the(m.timer('deadline'), 'lost').reason).toBe('expired')
-  })
-
-  it('ends after a suspend, whichever input comes first afterwards', () => {
-    const m = leading()
-    m.sleep()
-    expect(the(m.timer('renew'), 'lost').reason).toBe('suspended')
   })
 
   it("limits a request's timeout to the time left until the deadline", () => {
@@ -320,7 +321,25 @@ describe('a holder', () => {
     const m = leading()
     m.at(100)
     m.input({ type: 'hint' })
-    expect(the(m.sees(record, 9), 'lost').reason).toBe('revoked')
+    expect(m.sees(record, 9)).toEqual([{ type: 'lost', reason: 'revoked', cause: record }])
+  })
+
+  it('takes its own record again with a new acquisition after its leadership has expired', () => {
+    const m = leading()
+    m.at(VALIDITY_MS)
+    expect(m.timer('deadline')).toStrictEqual([{ type: 'lost', reason: 'expired' }])
+    m.input({ type: 'start' })
+    expect(the(m.sees({ ...own, transitions: 1 }, 1), 'write').next.transitions).toBe(2)
+  })
+
+  it('ends after a suspend, whichever input comes first afterwards', () => {
+    const m = machine()
+    m.at(60_000)
+    m.input({ type: 'start' })
+    m.sees(null, 0)
+    m.applied(1)
+    m.sleep(VALIDITY_MS)
+    expect(the(m.timer('renew'), 'lost').reason).toBe('suspended')
   })
 
   it('reads after a hint, and still renews in time', () => {
@@ -350,6 +369,27 @@ describe('a holder', () => {
     expect(types(m.timer('renew'))).toEqual(['write'])
   })
 
+  it('doubles the pause after each failure, up to the retry interval', () => {
+    const m = leading()
+    const pauseMs = () => (m.timer('renew'), armed(m.rejected(), 'renew')[1])
+    expect(Array.from({ length: 5 }, pauseMs)).toEqual([37.5, 75, 150, 300, 300])
+  })
+
+  it.each([
+    [
+      'reports the error',
+      'timeout',
+      [{ type: 'report', during: 'renewal', error: 'timeout' }, { type: 'arm' }],
+    ],
+    ['has nothing to report without an error', undefined, [{ type: 'arm' }]],
+  ])('reads at once after a lost reply, but after a second one it pauses and %s', (_, error, effects) => {
+    const m = leading()
+    m.timer('renew')
+    expect(types(m.written('unknown', error))).toEqual(['read'])
+    m.sees({ ...own, transitions: 1 }, 1)
+    expect(m.written('unknown', error)).toMatchObject(effects)
+  })
+
   it('reads before each write while reads fail', () => {
     const m = leading()
     m.at(300)
@@ -368,6 +408,7 @@ describe('a holder', () => {
     expect(m.input({ type: 'proclaim', metadata: second })).toEqual([])
     const effects = m.applied(2, 10)
     expect(the(effects, 'renewed').metadata).toBe(first)
+    expect(armed(effects, 'deadline')).toEqual([VALIDITY_MS, VALIDITY_MS])
     expect(the(effects, 'write').next.metadata).toBe(second)
     expect(the(m.applied(3, 10), 'renewed').metadata).toBe(second)
   })
@@ -433,6 +474,15 @@ describe('leaving', () => {
     expect(leftBehind(m.state())).toBe('look')
     const found = { record: { ...own, transitions: 1 }, version: 1 }
     expect(freeing(m.state(), found, undefined)).toEqual(released)
+  })
+
+  it('has nothing to clean up once another holder has replaced the version that its lost write expects', () => {
+    const m = machine()
+    m.input({ type: 'start' })
+    m.sees(null, 0)
+    m.written('unknown')
+    m.sees(foreign, 5)
+    expect(leftBehind(m.state())).toBe('nothing')
   })
 
   it('blocks an unanswered write by replacing the version that it expects with a released record', () => {

@@ -47,11 +47,11 @@ type Effect = LeaseEffect<number>
 export function machine(over: Partial<LeaseSettings> = {}) {
   let state: LeaseState<number> = newCandidacy({ ...settings, ...over }, { url: 'x' })
   let nowMs = 0
-  let suspended = false
+  let sleptMs = 0
   const input = (next: LeaseInput<number>): readonly Effect[] => {
     const done = stepLease(state, next, {
       monotonicMs: nowMs,
-      elapsedMs: (since) => (suspended ? Number.POSITIVE_INFINITY : nowMs - since.monotonicMs),
+      elapsedMs: (since) => nowMs - since.monotonicMs + sleptMs,
     })
     state = done.state
     return done.effects
@@ -60,7 +60,7 @@ export function machine(over: Partial<LeaseSettings> = {}) {
   return {
     input,
     at: (ms: number) => (nowMs = ms),
-    sleep: () => (suspended = true),
+    sleep: (ms: number) => (sleptMs = ms),
     state: () => state,
     hint: (seen?: Seen<number>) => input({ type: 'hint', seen }),
     timer: (timer: 'look' | 'renew' | 'deadline') => input({ type: 'timer', timer }),
@@ -79,8 +79,13 @@ export function machine(over: Partial<LeaseSettings> = {}) {
         sentAt: sentAt(sentMs),
         outcome: { is: 'applied', version, token: BigInt(version) },
       }),
-    written: (is: 'conflict' | 'unknown') =>
-      input({ type: 'write-done', request: state.lastRequest, sentAt: sentAt(nowMs), outcome: { is } }),
+    written: (is: 'conflict' | 'unknown', error?: unknown) =>
+      input({
+        type: 'write-done',
+        request: state.lastRequest,
+        sentAt: sentAt(nowMs),
+        outcome: is === 'unknown' ? { is, error } : { is },
+      }),
     rejected: (error: unknown = new Error('quota')) =>
       input({
         type: 'write-done',
