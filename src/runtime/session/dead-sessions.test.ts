@@ -102,6 +102,15 @@ it('leaves a note only while every election of the session has releaseOnExit', a
   expect([neighbours.notes.size, neighbours.watchers.size]).toEqual([0, 0])
 })
 
+it('closes a session that has never watched its neighbours', async () => {
+  let closed = 0
+  const open = () => Promise.resolve({ ...grantingSession, close: async () => void closed++ })
+  const { backend, lead } = scene(undefined, { open })
+  await lead('a', {})
+  await backend.close()
+  expect(closed).toBe(1)
+})
+
 it('leaves no note for a session without a ticket', async () => {
   const open: StoreDriver['open'] = () => Promise.resolve(grantingSession)
   const { neighbours, lead } = scene(undefined, { open })
