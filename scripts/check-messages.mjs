@@ -15,6 +15,8 @@ const TRANSLATORS = [
   /^src\/cluster\/wire\/older-peers\.ts$/,
   // OpenSSL's reasons for refusing a key pair.
   /^src\/system\/tls\/inspect\.ts$/,
+  // execSync() gives the command line only in its message.
+  /^src\/input\/failed-command\.ts$/,
   // JSON.parse gives the position of a mistake only in its message.
   /^src\/cli\/config\/config-text\.ts$/,
 ]

@@ -2,8 +2,8 @@
  * The statements of `mysql()`, each a transaction of its own. All text is binary, so names compare by bytes whatever
  * the character set. A list of lists among the values becomes a derived table with the columns `c0`, `c1` and so on.
  */
-import { messageOf } from '../../errors.ts'
 import type { SqlRemedy } from '../database/sql-requests.ts'
+import { refusedAccount } from './failures.ts'
 import { BATCH_MAX } from '../database/election-table.ts'
 
 /** The time at which the statement starts, which is later than the moment from which a leader counts its lease. */
@@ -76,13 +76,10 @@ export function remedyFor(prefix: string): SqlRemedy {
   return {
     whoAmI: 'SELECT current_user() AS account',
     statements(user, error) {
-      // A user without any privilege in the database cannot connect to it, but that refusal names the account.
-      const [, name, host] =
-        user === undefined
-          ? (/^Access denied for user '(.+)'@'(.+)' to database/.exec(messageOf(error)) ?? [])
-          : (/^(.+)@(.*)$/s.exec(String(user['account'])) ?? [])
-      if (name === undefined || host === undefined) return creation
-      const account = [name, host].map((part) => `\`${part.replaceAll('`', '``')}\``).join('@')
+      const parts =
+        user === undefined ? refusedAccount(error) : /^(.+)@(.*)$/s.exec(String(user['account']))?.slice(1)
+      if (parts === undefined) return creation
+      const account = parts.map((part) => `\`${part.replaceAll('`', '``')}\``).join('@')
       const grant = (table: string): string =>
         `GRANT SELECT, INSERT, UPDATE, DELETE ON ${table} TO ${account}`
       return [...creation, ...Object.values(tablesOf(prefix)).map(grant)]
