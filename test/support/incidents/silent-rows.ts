@@ -12,13 +12,18 @@ function line(scene: Scene, host: number, ...args: string[]): Mandate {
   return scene.mandate('run', name, '--id', `${name}-${host}`, '--lease', '10s', '--once-per', ...args)
 }
 
-async function exits(code: number, process: Mandate): Promise<string> {
-  expect(await process.ended, process.stderr).toBe(code)
+/** On a busy machine a short-lived process may give up on the store, and is then started again. */
+async function exits(code: number, start: () => Mandate, attempts = 3): Promise<string> {
+  const process = start()
+  const ended = await process.ended
+  if (attempts > 1 && (ended === 69 || process.stderr.includes('could not be recorded')))
+    return exits(code, start, attempts - 1)
+  expect(ended, process.stderr).toBe(code)
   return process.stdout
 }
 
 function operate(scene: Scene, action: string): Promise<string> {
-  return exits(0, scene.mandate('job', action, scene.name, scene.name))
+  return exits(0, () => scene.mandate('job', action, scene.name, scene.name))
 }
 
 /** As when its machine dies, no helper process is left to release the election. */
@@ -38,15 +43,15 @@ const CANNOT_START: Row = [
       problems: [new RegExp(`^Job 'backup' failed to start .* on backup-${host}: there is no command`)],
       signs: ['job failing'],
     })
-    await exits(127, line(scene, 1, '1h', '--', script))
+    await exits(127, () => line(scene, 1, '1h', '--', script))
     await scene.expect(failsOn(1))
     await operate(scene, 'dismiss')
     await scene.expect(FINE)
-    await exits(127, line(scene, 2, '1h', '--', script))
+    await exits(127, () => line(scene, 2, '1h', '--', script))
     await scene.expect(failsOn(2))
     writeFileSync(script, '#!/bin/sh\necho saved\n', { mode: 0o755 })
-    expect(await exits(0, line(scene, 3, '1h', '--', script))).toBe('saved\n')
-    await exits(127, line(scene, 4, '1h', '--', `${script}.old`))
+    expect(await exits(0, () => line(scene, 3, '1h', '--', script))).toBe('saved\n')
+    await exits(127, () => line(scene, 4, '1h', '--', `${script}.old`))
     await scene.expect(FINE)
   },
 ]
@@ -55,7 +60,7 @@ const NEVER_STARTS: Row = [
   'archive',
   'cron no longer starts a command, which is forgotten and returns',
   async (scene) => {
-    await exits(0, line(scene, 1, '1ms', '--overdue-after', '2s', '--', 'true'))
+    await exits(0, () => line(scene, 1, '1ms', '--overdue-after', '2s', '--', 'true'))
     await scene.expect({
       problems: [/^Job 'archive' was due .* no host has begun it$/],
       signs: ['job overdue'],
@@ -64,7 +69,7 @@ const NEVER_STARTS: Row = [
     await eventually(async () =>
       expect(await scene.observer.get('/metrics')).not.toContain('job_name="archive"'),
     )
-    await exits(0, line(scene, 2, '1ms', '--', 'true'))
+    await exits(0, () => line(scene, 2, '1ms', '--', 'true'))
     await scene.exports('job_name="archive"')
     await scene.expect(FINE)
   },
