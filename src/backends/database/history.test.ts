@@ -25,6 +25,20 @@ describe('a new process', () => {
     await within(50, start('c').election('other').campaign())
   })
 
+  it('does not trust its own first note if the store was emptied before that arrived', async () => {
+    const { server, start, within, lead } = scene()
+    const [slow, b] = [start('slow'), start('b')]
+    const lateNote = slow.next('swap', { requestMs: 300 })
+    const firstTry = slow.election('job').campaign()
+    await within(50, lateNote)
+    const forgotten = await lead(b)
+    b.cut()
+    server.wipe()
+    await expect(within(LEASE_MS, firstTry)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+    await lead(slow)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
   it.each([true, false])(
     'waits for a leader that a failover has lost (identity: %s)',
     async (hasIdentity) => {

@@ -7,7 +7,7 @@
  * warns the other processes, and lets a later process that finds the same identity start without waiting.
  */
 import type { Clock } from '../../seams/clock.ts'
-import type { Call, ElectionTable, LongestLease, View } from './election-table.ts'
+import type { Call, ElectionTable, LongestLease, SessionRow, View } from './election-table.ts'
 import { HISTORY_NOTE } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
@@ -50,6 +50,8 @@ export class History {
   #notedAtMs = -Infinity
   #isNoteDue = false
   #isSuspected = false
+  /** The row of the session that is writing the first note, until that session has been read again. */
+  #adopter: SessionRow | null = null
   #lastDoubt: Doubt = 'empty'
   #doubtedAtMs = -Infinity
   #awayAtMs = -Infinity
@@ -93,6 +95,7 @@ export class History {
    */
   async adopt(view: View, table: ElectionTable, call: Call): Promise<boolean> {
     if (this.#view !== undefined || noteIn(view) !== null) return false
+    this.#adopter = view.own
     const safeFromUs = await table.safeFromUs(call)
     if (safeFromUs === undefined) return false
     const leaseMs = Math.max(this.#lease.leaseMs, Math.ceil((safeFromUs - view.nowUs) / 1000))
@@ -114,6 +117,7 @@ export class History {
     this.#noteText = text
     if (this.#isSuspected) this.lostWrites(Infinity, 'replaced')
     this.#isSuspected = false
+    this.#checkAdoption(view)
     if (!hasMoved && !isNewNote) return
     if (text === null) return this.lostWrites(Infinity, 'empty')
     const note = JSON.parse(text) as Note
@@ -183,6 +187,13 @@ export class History {
     if (atMs >= this.#doubtedAtMs) this.#lastDoubt = reason
     this.#doubtedAtMs = Math.max(this.#doubtedAtMs, atMs)
     if (atMs + leaseMs > this.#quiet.untilMs) this.#quiet = { untilMs: atMs + leaseMs, reason, candidateId }
+  }
+
+  /** The first note is wrong if it has reached a store that was emptied meanwhile. Its writer then had to join again. */
+  #checkAdoption({ own }: View): void {
+    if (own === null || own.id !== this.#adopter?.id) return
+    if (own.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites(Infinity, 'empty')
+    this.#adopter = null
   }
 
   #follow(note: Note): void {
