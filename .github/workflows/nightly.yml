@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [demos, explore, seeds, matrix]
+        step: [demos, explore, seeds, pairs, matrix]
     steps:
       - uses: actions/checkout@v5
         with:

@@ -150,6 +150,12 @@ export const nightlySteps = [
       mandate('simulate', '--protocol', protocol, '--first-seed', firstSeed, '--wall', '15m'),
     ),
   },
+  {
+    name: 'pairs',
+    commands: [
+      ['env', 'PAIRS=60000', `SEED=${firstSeed}`, ...vitest('src/backends/database/pairs.long.test.ts')],
+    ],
+  },
   { name: 'matrix', commands: [node('scripts/matrix.mjs')] },
   {
     name: 'client-go',

@@ -1,17 +1,20 @@
-import type { View } from '../../../src/backends/database/election-table.ts'
+import type { NamedRow, View } from '../../../src/backends/database/election-table.ts'
 import type { ModelProcess } from './model-process.ts'
 
 /**
- * The documented hole, as a rule for the simulation. For one lease after an in-place restore or a forward step of the
- * server's clock, a process that has nothing to compare with may lead too early.
+ * The documented hole, as a rule for the simulation and the trials. For one lease after an in-place restore, the
+ * deletion of a row or a forward step of the server's clock, a process that has nothing to compare with may lead too
+ * early.
  */
 export class Holes {
   readonly #leaseMs: number
   /** The true times at which the server last renewed each process's session, and last told it the time. */
   readonly #renewedAtMs = new Map<ModelProcess, number>()
   readonly #readAtMs = new Map<ModelProcess, number>()
+  /** The token that each process last read in each row. */
+  readonly #tokens = new Map<ModelProcess, Map<string, bigint>>()
   readonly #events: {
-    readonly type: 'restore' | 'step'
+    readonly type: 'restore' | 'deletion' | 'step'
     readonly atMs: number
     readonly witnesses: ReadonlySet<ModelProcess>
     isOpenToAll: boolean
@@ -25,6 +28,8 @@ export class Holes {
 
   watch(process: ModelProcess): void {
     const { fate, clock } = process
+    const tokens = new Map<string, bigint>()
+    this.#tokens.set(process, tokens)
     let sentAtMs = 0
     process.fate = (operation) => {
       sentAtMs = clock.trueMs()
@@ -38,7 +43,8 @@ export class Holes {
       // The driver drops an answer that it has stopped waiting for.
       if (operation !== 'sync' || answer === undefined || clock.trueMs() - sentAtMs > this.#leaseMs / 4)
         return
-      const { isRenewed, own, nowUs } = answer as View
+      const { isRenewed, own, nowUs, rows } = answer as View
+      for (const { name, token } of rows) tokens.set(name, token)
       this.#readAtMs.set(process, atMs)
       if (isRenewed) this.#renewedAtMs.set(process, atMs)
       else if (own !== null && own.expiresAtUs <= nowUs) this.#renewedAtMs.delete(process)
@@ -47,6 +53,14 @@ export class Holes {
 
   restored(nowMs: number, ageMs: number): void {
     this.#add('restore', nowMs, this.#renewedAtMs, nowMs - ageMs)
+  }
+
+  /** `row` is what the row held before. */
+  deleted(nowMs: number, { name, token }: NamedRow): void {
+    const readers = [...this.#tokens].flatMap(([process, read]) =>
+      read.get(name) === token ? [process] : [],
+    )
+    this.#events.push({ type: 'deletion', witnesses: new Set(readers), atMs: nowMs, isOpenToAll: false })
   }
 
   stepped(nowMs: number, byMs: number): void {
