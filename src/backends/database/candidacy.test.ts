@@ -85,6 +85,43 @@ describe('a candidate', () => {
     expect(a.reports).toEqual([])
   })
 
+  it("outbids a leader that it has only heard of, although the server's clock was set back", async () => {
+    const { clock, start, within, lead } = scene()
+    const first = await lead(start('a'))
+    const slow = start('slow')
+    const read = slow.next('sync', { replyMs: 100 }, { skip: 1 })
+    const third = slow.election('job').campaign()
+    await within(50, read)
+    await clock.advanceAsync(2)
+    clock.stepWall(-3_600_000)
+    await within(10, first.resign())
+    const second = await within(50, start('b').election('job').campaign())
+    await within(10, second.resign())
+    expect((await within(100, third)).token).toBeGreaterThan(second.token)
+  })
+
+  it('holds back its bid only once, although its process loses another session meanwhile', async () => {
+    const { clock, server, start, within } = scene()
+    let unreachable = 'nobody'
+    const a = start('a', LEASE_MS, (table) => ({
+      sync: (request, call) =>
+        request.session?.candidateId === unreachable
+          ? Promise.reject(new Error())
+          : table.sync(request, call),
+    }))
+    for (const candidateId of ['a', 'second']) await within(50, a.backend.share({ candidateId }, {}))
+    await a.clock.stallAsync(3.1 * LEASE_MS)
+    server.sessions.clear()
+    unreachable = 'second'
+    await clock.advanceAsync(10)
+    void a.election('job').campaign()
+    await clock.advanceAsync(LEASE_MS / 2)
+    expect(server.read('job').holder).toBeNull()
+    unreachable = 'nobody'
+    await clock.advanceAsync(0.6 * LEASE_MS)
+    expect(server.read('job').holder).toBe('a')
+  })
+
   it('no longer asks for notices when it has won', async () => {
     const { clock, start, within, lead } = scene()
     const first = await lead(start('a'))
@@ -132,6 +169,20 @@ describe('a leader', () => {
     await clock.advanceAsync(50)
     expect(newcomer.isLeader).toBe(false)
     await within(LEASE_MS, campaign)
+  })
+
+  it('no longer reads its row when its session has ended', async () => {
+    const { clock, server, start, within, lead } = scene()
+    const a = start('a')
+    await within(50, a.backend.share({ candidateId: 'keeps the connection' }, {}))
+    const leadership = await lead(a)
+    server.sessions.delete('a')
+    await within(LEASE_MS / 2, leadership.lost)
+    await clock.advanceAsync(20)
+    a.requests.length = 0
+    server.announce('-', 'successor', 'job')
+    await clock.advanceAsync(10)
+    expect(a.requests).toEqual([])
   })
 
   it('does not read its row because of its own proclamation', async () => {

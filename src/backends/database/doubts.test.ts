@@ -63,6 +63,13 @@ describe('a store without a note', () => {
     expect([await a.waitMs(), await start().waitMs()]).toEqual([waitMs, waitMs])
   })
 
+  it('gets one whose wait starts now, if a lease of an earlier version has long to run', async () => {
+    const { server, start } = emptyStore()
+    await start().adopt(server.nowUs + 8_000_000)
+    const note: unknown = JSON.parse(server.read(HISTORY_NOTE).metadata!)
+    expect(note).toEqual({ serial: 0, identity: server.identity, sinceUs: server.nowUs, leaseMs: 8000 })
+  })
+
   it('is waited for a lease if the table cannot tell', async () => {
     const a = emptyStore().start()
     expect(await a.adopt(undefined)).toBe(false)
@@ -106,6 +113,16 @@ describe('the wait', () => {
     await a.waitMs()
     server.promote(0)
     expect(await a.waitMs(500)).toBe(LEASE_MS)
+  })
+
+  it('starts again, for the longest lease, with a second loss during the first wait', async () => {
+    const { clock, server, addSession, a } = await watchedStore()
+    addSession('slow', 10_000)
+    server.promote(0)
+    await a.waitMs()
+    clock.advance(2000)
+    server.promote(0)
+    expect(await a.waitMs()).toBe(10_000)
   })
 
   it('is not cut short by a later doubt, for this process or for a new one', async () => {

@@ -66,25 +66,27 @@ describe('a leader that resigns and campaigns again', () => {
     readonly hasNotices?: boolean
     readonly isAsked?: boolean
     readonly isJob?: boolean
+    readonly isAlone?: boolean
   }
 
   // With a lease of 30 s, standbys poll every 3 s, and sessions are renewed every 10 s.
   it.for<[number, string, Term]>([
     [100, 'notices arrive', { ledMs: 5000, hasNotices: true }],
+    [100, 'none is listed yet', { ledMs: 5000, isAlone: true }],
     [3100, 'standbys poll', { ledMs: 5000 }],
-    [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9950 }],
+    [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9970 }],
     [1000, 'standbys poll, but it has led no longer than that', { ledMs: 1000 }],
     [3100, 'an operator has asked, however briefly it has led', { ledMs: 1000, isAsked: true }],
     [100, 'it does not matter who leads, as with a job', { ledMs: 5000, isJob: true }],
   ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
-    const { ledMs, hasNotices = false, isAsked = false, isJob = false } = term
+    const { ledMs, hasNotices = false, isAsked = false, isJob = false, isAlone = false } = term
     const { clock, start, within } = scene({ hasNotices })
     const [a, b] = [start('a', 30_000), start('b', 30_000)]
     const election = a.election('job')
     const options = { [TAKES_TURNS]: !isJob, onHandoverRequest: () => undefined }
     const leadership = await within(50, election.campaign(options))
     const { token } = leadership
-    void b.election('job').campaign()
+    if (!isAlone) void b.election('job').campaign()
     await clock.advanceAsync(50)
     b.cut()
     if (isAsked) void start('operator').backend.requestHandover!({ election: 'job', token, to: null }, {})
@@ -94,7 +96,7 @@ describe('a leader that resigns and campaigns again', () => {
     await clock.advanceAsync(ledMs - 100)
     await within(50, leadership.resign())
     const resignedAtMs = clock.trueMs()
-    await clock.advanceAsync(60)
+    await clock.advanceAsync(30)
     await within(5000, election.campaign(options))
     expect(clock.trueMs() - resignedAtMs).toBeCloseTo(waitMs, -2)
   })

@@ -46,11 +46,11 @@ describe('a release that the store has lost', () => {
   })
 
   it('is repeated with the next renewal after a new connection', async () => {
-    const { clock, server, a, loseRelease } = await afterRelease()
+    const { clock, server, a, loseRelease, standbys } = await afterRelease()
     loseRelease()
     a.reconnect()
     await clock.advanceAsync(0.4 * LEASE_MS)
-    expect(server.read('job').session).toBeNull()
+    expect([server.read('job').session, standbys()]).toEqual([null, 1])
   })
 
   it('is repeated within eleven leases if nothing has revealed the loss, and then the searches end', async () => {

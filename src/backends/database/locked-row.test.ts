@@ -103,15 +103,21 @@ describe('a candidate for a vacant election', () => {
     expect((await within(250, campaign)).isValid()).toBe(true)
   })
 
-  it('does not blame a lock for a pause of its own process', async () => {
-    const { clock, server, within, a, bids, campaign } = blockedCandidate()
-    await within(50, a.next('sync', {}, { skip: 3 }))
-    expect(bids()).toHaveLength(1)
-    await a.clock.stallAsync(1.1 * LEASE_MS)
-    await clock.advanceAsync(5)
-    server.locked.clear()
-    await within(5 * LEASE_MS, campaign)
-    expect(a.reports.map(({ during }) => during)).not.toContain('waiting for a transaction to end')
+  it('reports no lock after only two bids, however long a transfer has kept it waiting', async () => {
+    const { clock, server, start, within } = scene()
+    const a = start('a', 5 * LEASE_MS)
+    const reserved = {
+      name: 'job',
+      token: BigInt(server.nowUs),
+      session: null,
+      holder: 'dead',
+      metadata: null,
+    }
+    server.rows.set('job', reserved)
+    server.locked.add('job')
+    clock.setTimer(1.53 * LEASE_MS, () => server.locked.clear())
+    await within(2 * LEASE_MS, a.election('job', { leaseMs: LEASE_MS }).campaign())
+    expect(a.reports).toEqual([])
   })
 
   it('does not take the deletion of the vacant row for a loss of data', async () => {

@@ -47,6 +47,7 @@ describe('in three leases', () => {
     expect(renewals.length).toSatisfy((count: number) => Math.abs(count - renewing) <= 1)
     const lifeMs = role === 'a leader' ? leaseMs : 3 * leaseMs
     expect(new Set(renewals.map(({ forMs }) => forMs))).toEqual(new Set([lifeMs]))
+    if (role === 'a leader') expect(syncs.filter(({ isStandby }) => isStandby)).toEqual([])
   })
 })
 
@@ -62,6 +63,13 @@ describe('a read', () => {
       ])
     },
   )
+
+  it('is a single request, also for a table that takes its bids separately', async () => {
+    const { clock, a } = await inRole('a standby', { ...polling, timeFrom: 'primary' })
+    a.requests.length = 0
+    await clock.advanceAsync(0.1 * LEASE_MS)
+    expect(a.requests).toEqual(['sync'])
+  })
 
   it('renews the session if the last renewal got no answer', async () => {
     const { clock, within, a, syncs } = await inRole('a leader')
@@ -144,9 +152,9 @@ describe('a renewal', () => {
   })
 
   it.each([
-    ['a leader', 1],
-    ['an idle process', 0],
-  ] as const)('follows a new connection of %s %i times', async (role, count) => {
+    ['follows', 'a leader', 1],
+    ['does not follow', 'an idle process', 0],
+  ] as const)('%s a new connection of %s', async (_, role, count) => {
     const { clock, a, syncs } = await inRole(role)
     a.reconnect()
     await clock.advanceAsync(20)
@@ -155,17 +163,51 @@ describe('a renewal', () => {
 })
 
 describe('a session', () => {
-  it('notices a restore of its previous expiry, although a bid could have written that', async () => {
-    const { clock, server, start, within, lead, a } = await inRole('an idle process')
+  it.each([1, 2])('notices a restore of an expiry that it replaced after %i leases', async (leases) => {
+    const { clock, server, start, lead, a, lifeMs } = await inRole('an idle process')
     const b = start('b')
     await lead(b, 'other')
-    await within(2 * LEASE_MS, a.next('sync'))
-    const backupMs = clock.trueMs() - 10
+    const backupMs = clock.trueMs()
+    // The renewal arrives 1 ms later. A bid right after it would write an expiry that is no later than the old one.
+    await a.clock.stallAsync(lifeMs() - (3 - leases) * LEASE_MS - 1)
     await clock.advanceAsync(0.9 * LEASE_MS)
     const forgotten = await lead(b)
     b.cut()
     server.restore(clock.trueMs() - backupMs)
     await lead(a)
+    expect(forgotten.isValid()).toBe(false)
+  })
+
+  it('waits for the longest lease if its row vanishes right after a late renewal', async () => {
+    const { server, start, within, lead, a, leadership } = await inRole('a leader')
+    const slow = start('slow', 5 * LEASE_MS)
+    const forgotten = await lead(slow, 'other')
+    slow.cut()
+    void a.next('sync', { losesReply: true })
+    void a.next('sync', {}, { skip: 2 }).then(() => server.sessions.clear())
+    await within(LEASE_MS, leadership.lost)
+    await lead(a, 'other')
+    expect(forgotten.isValid()).toBe(false)
+  })
+
+  it('is renewed soon if a read finds an older expiry', async () => {
+    const { clock, server, syncs } = await inRole('a standby', polling)
+    const row = server.sessions.get('a')!
+    server.sessions.set('a', { ...row, expiresAtUs: row.expiresAtUs - 2 * LEASE_MS * 1000 })
+    await clock.advanceAsync(0.35 * LEASE_MS)
+    expect(renewalsIn(syncs)).toHaveLength(1)
+  })
+
+  it('that has found the store missing waits, even if it comes back with the same note', async () => {
+    const { server, start, within, lead, a, leadership } = await inRole('a leader')
+    const b = start('b')
+    const forgotten = await lead(b, 'other')
+    b.cut()
+    server.store.delete('scope')
+    await within(LEASE_MS / 2, leadership.lost)
+    server.store.set('scope', 'model')
+    server.sessions.clear()
+    await lead(a, 'other')
     expect(forgotten.isValid()).toBe(false)
   })
 
@@ -181,19 +223,14 @@ describe('a session', () => {
   })
 
   it('does not take its own end for a loss of data, even if a renewal is still queued', async () => {
-    const { clock, start, within } = scene()
-    const a = start('a')
+    const { clock, within, a, share } = await inRole('a leader')
     await within(50, a.backend.share({ candidateId: 'keeps the connection' }, {}))
-    const election = a.election('job')
-    await within(50, election.campaign())
-    for (const replyMs of [50, 1]) {
-      void a.next('sync', { replyMs })
-      a.reconnect()
-      await clock.advanceAsync(5)
-    }
-    await within(200, election.close())
+    void a.next('sync', { replyMs: 50 })
+    a.reconnect()
+    a.reconnect()
+    await within(100, share.session.close({}))
     await clock.advanceAsync(20)
-    expect((await within(50, a.election('job').campaign())).isValid()).toBe(true)
+    expect((await within(50, a.election('other').campaign())).isValid()).toBe(true)
   })
 
   it('leaves no timer when it is closed during a renewal', async () => {
