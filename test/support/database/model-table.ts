@@ -131,7 +131,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
         )
         if (server.timeFrom !== undefined) return dead.map(([holder, lease]) => ({ holder, lease }))
         for (const [candidateId] of dead) server.write(sessions, candidateId, undefined)
-        return []
+        return undefined
       }),
     close: () => Promise.resolve(),
   }
