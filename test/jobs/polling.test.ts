@@ -26,3 +26,21 @@ test.each([
     expect(processes.flatMap(({ reports }) => reports)).toEqual([])
   },
 )
+
+test('a replica that is asked to resign leaves the waiting tick to a standby', async () => {
+  const { clock, server, start, within } = scene({ hasNotices: false })
+  const runners: string[] = []
+  for (const process of [start('a', 10_000), start('b', 10_000)]) {
+    const jobs = createJobs({ name: 'jobs', backend: process.backend, timezone: 'UTC' })
+    onTestFinished(() => within(20_000, jobs.close()))
+    jobs.cron('sync', '* * * * * *', ({ signal }) => {
+      runners.push(process.id)
+      return pause(process.clock, 10_000, signal)
+    })
+  }
+  await clock.advanceAsync(2000)
+  const { name: election, token } = server.read('jobs.job.sync')
+  await within(5000, start('operator').backend.requestHandover!({ election, token, to: null }, {}))
+  await clock.advanceAsync(1500)
+  expect(runners.toSorted()).toEqual(['a', 'b'])
+})
