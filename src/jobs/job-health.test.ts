@@ -76,3 +76,10 @@ it.each<[string, Partial<JobRecord>, number, string]>([
   expect(`${state}/${cause}`).toBe(judgement)
   expect(reason).toContain(words)
 })
+
+it("the reason leaves out the line break that ends a command's output", () => {
+  const record = nightly({ ...failed, error: 'Command failed: backup ***\nno space\n' })
+  expect(jobHealth(record, HOUR).reason).toBe(
+    'failed 60 min ago on web-1: Command failed: backup ***\nno space',
+  )
+})

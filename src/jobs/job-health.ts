@@ -90,7 +90,9 @@ function failureOf(record: JobRecord, nowMs: number): JobHealth | undefined {
   const when = ago(endedAt ?? run.startedAt ?? run.tick ?? nowMs, nowMs)
   if (cause === 'missed') return { state: 'failing', cause, reason: `missed its tick ${when}` }
   const what = cause === 'interrupted' ? 'was interrupted' : run.attempt === 0 ? 'failed to start' : 'failed'
-  return { state: 'failing', cause, reason: `${what} ${when} on ${replica}${error ? `: ${error}` : ''}` }
+  // The output of a failed command ends with a line break, which would be shown as `\n`.
+  const why = error ? `: ${error.trimEnd()}` : ''
+  return { state: 'failing', cause, reason: `${what} ${when} on ${replica}${why}` }
 }
 
 function isPast(dueAt: number | null, nowMs: number): boolean {

@@ -103,7 +103,7 @@ function jobTable({ jobs, name: wanted, at }: StatusFindings): string {
     timeText(report.lastSuccessAt),
     timeText(report.pausedAt === null ? report.nextTick : null),
     report.health.state,
-    report.error ?? '-',
+    report.error?.trimEnd() ?? '-',
   ])
   return table([...unlessNamed('NAME'), ...head], rows)
 }
