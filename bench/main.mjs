@@ -14,7 +14,7 @@ const benchmarks = {
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections', seconds: 50 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 300 },
-  bursts: { about: 'how soon one job and a thousand jobs start', seconds: 150 },
+  bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 40 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },
