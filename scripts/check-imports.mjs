@@ -4,71 +4,84 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
 
-const BOTTOM = ['errors', 'seams', 'waiting', 'input']
-const BASE = [...BOTTOM, 'channels', 'version']
-const PURE = ['protocols', 'registry', 'lease']
-const CLUSTER = [...BASE, ...PURE, 'fencing']
-const RUNTIME = [...BASE, 'lease', 'clients', 'system', 'contract']
-const BACKENDS = [...CLUSTER, ...RUNTIME, 'runtime', 'cluster']
-const ELECTION = [...CLUSTER, 'contract']
-const METRICS = [...BACKENDS, 'backends', 'election']
-const LIBRARY = [...METRICS, 'metrics']
-const PRODUCT = [...LIBRARY, 'schedule', 'spread', 'jobs', 'url', 'index', 'testing', 'cli']
+const may = (imports, { node = false, packages = false } = {}) => ({
+  imports: imports.match(/\S+/g) ?? [],
+  node,
+  packages,
+})
+const node = { node: true }
+const anything = { node: true, packages: true }
 
 /**
- * The rooms of src/, and simulator/, with what each may import besides itself.
- *
- * `node`: may import Node's own modules. `packages`: may import other packages.
+ * The rooms from the bottom up. Each lists the rooms that it may import, and says whether it may import Node's modules
+ * and other packages. A test fails for a listed room that nothing imports.
  */
 export const ROOMS = {
-  errors: { imports: [], node: false, packages: false },
-  version: { imports: [], node: false, packages: false },
-  seams: { imports: ['errors'], node: false, packages: false },
-  channels: { imports: ['errors', 'seams'], node: true, packages: false },
-  waiting: { imports: ['errors', 'seams'], node: true, packages: false },
-  input: { imports: ['errors'], node: true, packages: false },
-  system: { imports: BOTTOM, node: true, packages: false },
+  errors: may(''),
+  version: may(''),
+  seams: may('errors'),
+  channels: may('', node),
+  input: may('errors', node),
+  waiting: may('errors seams', node),
+  system: may('errors seams input', node),
   // Wire clients of stores for which no fit package exists, used by their backend and by their guard.
-  clients: { imports: [...BOTTOM, 'system'], node: true, packages: false },
-  fencing: { imports: [...BASE, 'clients', 'system'], node: true, packages: false },
-  protocols: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
-  registry: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
-  lease: { imports: ['errors', 'seams', ...PURE], node: false, packages: false },
-  cluster: { imports: CLUSTER, node: false, packages: false },
-  contract: { imports: [...BOTTOM, 'lease'], node: true, packages: false },
-  runtime: { imports: RUNTIME, node: true, packages: false },
-  backends: { imports: BACKENDS, node: true, packages: true },
-  url: { imports: [...BACKENDS, 'backends'], node: true, packages: false },
-  election: { imports: ELECTION, node: true, packages: false },
-  schedule: { imports: [...RUNTIME, 'runtime', 'election'], node: false, packages: false },
-  jobs: { imports: [...RUNTIME, 'election', 'schedule', 'spread', 'metrics'], node: true, packages: true },
-  spread: { imports: [...RUNTIME, 'election'], node: false, packages: false },
-  metrics: { imports: METRICS, node: true, packages: true },
+  clients: may('errors seams input waiting system', node),
+  fencing: may('errors input waiting system clients', node),
+  lease: may('errors seams'),
+  contract: may('errors seams input lease', node),
+  runtime: may('errors seams channels input waiting system clients lease contract', node),
+  'embedded/protocols': may('errors lease'),
+  'embedded/cluster': may('errors seams input waiting lease embedded/protocols'),
+  'embedded/drivers': may(
+    `errors version seams channels input waiting system lease contract runtime embedded/protocols
+    embedded/cluster`,
+    node,
+  ),
+  // The public files raft.ts, paxos.ts and bully.ts in backends/.
+  engines: may('input contract runtime embedded/cluster embedded/drivers', node),
+  backends: may('errors version seams input waiting system clients fencing lease contract runtime', anything),
+  election: may('errors seams channels input waiting lease contract', node),
+  metrics: may('version channels contract', anything),
+  schedule: may('errors seams input waiting system clients contract runtime election'),
+  spread: may('errors seams channels input waiting system contract election'),
+  jobs: may(
+    'errors seams channels input waiting system clients contract election metrics schedule',
+    anything,
+  ),
+  url: may('errors input waiting system clients lease contract runtime engines backends', node),
   // The public entry point wires the system's clock to an election, so it sees more than the election does.
-  index: { imports: LIBRARY, node: false, packages: false },
-  testing: { imports: PRODUCT, node: true, packages: true },
-  cli: { imports: PRODUCT, node: true, packages: true },
-  simulator: { imports: PRODUCT, node: true, packages: true },
+  index: may('errors seams system contract runtime election'),
+  testing: may(
+    `errors seams input waiting system contract runtime embedded/protocols backends election
+    schedule jobs`,
+    anything,
+  ),
+  cli: may(
+    `errors version seams channels input waiting system clients fencing lease contract runtime
+    embedded/protocols embedded/cluster embedded/drivers engines backends election metrics spread jobs url index`,
+    anything,
+  ),
+  simulator: may(
+    `errors version seams channels input system clients lease contract runtime embedded/protocols
+    embedded/cluster embedded/drivers election index testing cli`,
+    anything,
+  ),
   // Pages for browsers, which nothing else imports. Of cli/ they take the types of the dashboard.
-  playground: {
-    imports: [...BASE, ...PURE, 'contract', 'backends', 'simulator', 'cli'],
-    node: false,
-    packages: true,
-  },
+  playground: may('contract embedded/protocols cli simulator', { packages: true }),
 }
 
 /** The room a file belongs to, by its path; undefined if the table has none for it. */
 export function roomOf(path) {
   const [top, first = '', second = ''] = path.split('/')
   if (top === 'simulator' || top === 'playground') return top
-  if (first === 'index.ts') return 'index'
   if (first === 'observability') return second.startsWith('channels') ? 'channels' : 'metrics'
-  const name = first.replace(/\.ts$/, '')
+  if (first === 'backends' && /^(raft|paxos|bully)\.ts$/.test(second)) return 'engines'
+  const name = first === 'embedded' ? `embedded/${second}` : first.replace(/\.ts$/, '')
   return Object.hasOwn(ROOMS, name) ? name : undefined
 }
 
-/** Files of cluster/ that touch the system: sockets, the the log on disk. */
-const isClusterEdge = (path) => /^src\/cluster\/(log|tcp)\//.test(path)
+/** The files of the cluster that touch the system: its sockets, and its log on disk. */
+const isClusterEdge = (path) => /^src\/embedded\/cluster\/(log|tcp)\//.test(path)
 
 const isTest = (path) => path.endsWith('.test.ts')
 
@@ -96,8 +109,8 @@ export function importsOf(text) {
 function packageProblem(path, room, specifier) {
   const rules = ROOMS[room]
   if (specifier.startsWith('node:')) {
-    if (rules.node || (room === 'cluster' && isClusterEdge(path))) return undefined
-    const hint = room === 'cluster' ? ': only cluster/tcp/ and cluster/log/ may' : ''
+    if (rules.node || isClusterEdge(path)) return undefined
+    const hint = room === 'embedded/cluster' ? ': only cluster/tcp/ and cluster/log/ may' : ''
     return `${path}: ${room} must not import ${specifier}${hint}`
   }
   if (rules.packages) return undefined
@@ -109,7 +122,7 @@ function directionProblem(path, room, target) {
   if (targetRoom === undefined || targetRoom === room) return undefined
   // The commands that start it load it lazily.
   if (targetRoom === 'simulator' && path === 'src/cli/commands/index.ts') return undefined
-  if (targetRoom === 'system' && room === 'cluster' && isClusterEdge(path)) return undefined
+  if (targetRoom === 'system' && isClusterEdge(path)) return undefined
   if (!ROOMS[room].imports.includes(targetRoom))
     return `${path}: ${room} must not import ${targetRoom} (${target})`
   return undefined
@@ -176,7 +189,7 @@ export function checkImports(files) {
 }
 
 /** Reads every .ts and .tsx file of these folders into the map that checkImports takes. */
-function readSources(root) {
+export function readSources(root) {
   const files = new Map()
   const folders = ['src', 'simulator', 'playground']
     .map((name) => join(root, name))

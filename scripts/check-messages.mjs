@@ -9,10 +9,10 @@ import { listFiles } from './check-text.mjs'
 /** The files that may read the messages of other programs. */
 const TRANSLATORS = [
   // One for each store, found by its name.
-  /^src\/(backends|clients)\/(?!embedded\/)[\w-]+\/(failures|refusals|\w+-failure)\.ts$/,
+  /^src\/(backends|clients)\/[\w-]+\/(failures|refusals|\w+-failure)\.ts$/,
   /^src\/fencing\/postgres\/failures\.ts$/,
   /^src\/errors\/system-errors\.ts$/,
-  /^src\/cluster\/wire\/older-peers\.ts$/,
+  /^src\/embedded\/cluster\/wire\/older-peers\.ts$/,
   // OpenSSL's reasons for refusing a key pair.
   /^src\/system\/tls\/inspect\.ts$/,
   // execSync() gives the command line only in its message.

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process'
 import { parseArgs } from 'node:util'
 
 const { values } = parseArgs({ options: { rewrite: { type: 'boolean', default: false } } })
-const { status } = spawnSync('npx', ['vitest', 'run', 'src/protocols/raft/scenarios.test.ts'], {
+const { status } = spawnSync('npx', ['vitest', 'run', 'src/embedded/protocols/raft/scenarios.test.ts'], {
   stdio: 'inherit',
   env: { ...process.env, ...(values.rewrite ? { MANDATE_REWRITE: '1' } : {}) },
 })

@@ -49,7 +49,7 @@ const sourceSteps = [
   { name: 'types', check: () => tool(tsc, '-p', 'tsconfig.json') },
   { name: 'types of the playground', check: () => tool(tsc, '-p', 'playground') },
   {
-    name: 'purity: protocols, registry and lease compile without Node',
+    name: 'purity: protocols and lease compile without Node',
     check: () => tool(tsc, '-p', 'tsconfig.pure.json'),
   },
   { name: 'lint', check: () => tool(binary('oxlint'), '--type-aware', '--deny-warnings') },

@@ -1,8 +1,8 @@
 // The three detectors on the same signs of life, one each 100 ms, in five kinds of weather: what a silence must last to be
 // suspicious, and how often a live peer is suspected (Chen's detection time and mistake rate). Part of bench detection.
-import { ewmaDetector } from '../../dist/src/protocols/detector/ewma.js'
+import { ewmaDetector } from '../../dist/src/embedded/protocols/detector/ewma.js'
 import { fixedDetector } from '../../dist/test/support/fixed-detector.js'
-import { phiDetector } from '../../dist/src/protocols/detector/phi.js'
+import { phiDetector } from '../../dist/src/embedded/protocols/detector/phi.js'
 import { Stream } from '../../dist/simulator/plan/random-streams.js'
 
 const everyMs = 100

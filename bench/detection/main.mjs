@@ -13,7 +13,7 @@ const usage = `npm run --silent bench -- detection [options]
   --hours N      simulated hours with stalls of the followers for each tuning (default: 24)
   --stalls N     stalls of the leader, of each length (default: 50)
   --timing NAME  fast, default or calm (default: default)
-  --json         one object on stdout; --markdown: the tables of src/protocols/detector/README.md
+  --json         one object on stdout; --markdown: the tables of src/embedded/protocols/detector/README.md
   --check        exit 1 if a goal was missed`
 
 const tunings = ['fixed', 'adaptive']

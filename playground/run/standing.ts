@@ -8,8 +8,8 @@ import type { CorePlan } from '../../simulator/core/core-plan.ts'
 import { PaxosWorld } from '../../simulator/paxos/paxos-world.ts'
 import { Trace } from '../../simulator/history/trace.ts'
 import { rankOf } from '../../src/contract/advisory-rank.ts'
-import { electionInstance } from '../../src/protocols/paxos/proposer/state.ts'
-import { lastIndex } from '../../src/protocols/raft/log.ts'
+import { electionInstance } from '../../src/embedded/protocols/paxos/proposer/state.ts'
+import { lastIndex } from '../../src/embedded/protocols/raft/log.ts'
 
 export type World = CoreWorld | PaxosWorld | BullyWorld | ClassicWorld
 

@@ -18,7 +18,7 @@ export const root = resolve(import.meta.dirname, '../..')
 /** Long tests that take much time and rarely find anything. They run every night instead of on every push. */
 const SLOW = [
   /^simulator\/(explore\/|compare\/|mutants\/score|variants\/|core\/|paxos\/scale|drift|evaluations)/,
-  /^src\/(backends\/paxos\/cost|cluster\/discovery\/replica)\./,
+  /^src\/embedded\/(drivers\/paxos\/cost|cluster\/discovery\/replica)\./,
   /^test\/bench\//,
   /^test\/cli\/(classic-bully|compare|demo-live|incidents-paxos|playground|simulate|simulate-violation)\./,
   /^test\/integration\/(bounded|bully-kills|snapshots)\./,
@@ -31,9 +31,9 @@ const SLOW = [
 /** Long tests of sockets, files and signals, which also run on macOS and on each version of Node.js. */
 const PLATFORM = [
   'src/backends/local/portable.long.test.ts',
-  'src/cluster/log/lock-folder.long.test.ts',
-  'src/cluster/log/log-storage.long.test.ts',
-  'src/cluster/tcp/tcp-transport.long.test.ts',
+  'src/embedded/cluster/log/lock-folder.long.test.ts',
+  'src/embedded/cluster/log/log-storage.long.test.ts',
+  'src/embedded/cluster/tcp/tcp-transport.long.test.ts',
   'test/cli/run-contract.long.test.ts',
 ]
 

@@ -1,6 +1,10 @@
 /** The common part of the bare worlds of engines without a log. */
-import type { ProtocolOptions, SessionLife, SessionProtocol } from '../../src/backends/logless/engine.ts'
-import type { EngineHost } from '../../src/cluster/peer/peer-engine.ts'
+import type {
+  ProtocolOptions,
+  SessionLife,
+  SessionProtocol,
+} from '../../src/embedded/drivers/logless/engine.ts'
+import type { EngineHost } from '../../src/embedded/cluster/peer/peer-engine.ts'
 import type {
   AnswerMessage,
   AskMessage,
@@ -8,10 +12,10 @@ import type {
   Core,
   CoreStart,
   EngineMessages,
-} from '../../src/cluster/logless/core.ts'
-import { LoglessEngine } from '../../src/cluster/logless/logless-engine.ts'
-import type { EngineTap } from '../../src/cluster/logless/peer-options.ts'
-import type { ElectionStatus, LogRecord } from '../../src/cluster/wire/messages.ts'
+} from '../../src/embedded/cluster/logless/core.ts'
+import { LoglessEngine } from '../../src/embedded/cluster/logless/logless-engine.ts'
+import type { EngineTap } from '../../src/embedded/cluster/logless/peer-options.ts'
+import type { ElectionStatus, LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
 import type { BareLife, BareSession } from './session-life.ts'
 import type { BareEngine, BarePeerOptions, Machine } from './surroundings.ts'
 import { BareWorld } from './world.ts'

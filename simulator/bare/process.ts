@@ -3,10 +3,10 @@
  * event. Messages travel in packets that may be lost, doubled and reordered. So there are no connections, and a process
  * counts as connected when a message of it arrives.
  */
-import { EmbeddedPeer } from '../../src/cluster/peer/embedded-peer.ts'
-import type { GatewayLinkEvents, GatewayLink } from '../../src/cluster/wire/gateway-link.ts'
-import type { LogRecord } from '../../src/cluster/wire/messages.ts'
-import type { DiskQueue } from '../../src/cluster/peer/disk-queue.ts'
+import { EmbeddedPeer } from '../../src/embedded/cluster/peer/embedded-peer.ts'
+import type { GatewayLinkEvents, GatewayLink } from '../../src/embedded/cluster/wire/gateway-link.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { DiskQueue } from '../../src/embedded/cluster/peer/disk-queue.ts'
 import type { TransportEvents } from '../../src/seams/transport.ts'
 import type { Incarnation } from '../world/incarnation.ts'
 import { ProcessClock } from '../time/process-clock.ts'

@@ -6,7 +6,7 @@ import type {
   SessionPhase,
   SessionProtocol,
   ToldCandidacy,
-} from '../../src/backends/logless/engine.ts'
+} from '../../src/embedded/drivers/logless/engine.ts'
 import { holderValidityMs } from '../../src/lease/deadline.ts'
 
 /** The callbacks of a session to its application. */

@@ -1,12 +1,12 @@
-/** Claims about voters that support sessions and withdraw from silent ones (`protocols/support`). */
-import { majoritySize } from '../../src/protocols/quorum/majority.ts'
+/** Claims about voters that support sessions and withdraw from silent ones (`embedded/protocols/support`). */
+import { majoritySize } from '../../src/embedded/protocols/quorum/majority.ts'
 import type {
   KeepaliveAck,
   KeepaliveRefusal,
   SessionKey,
   WithdrawAnswer,
   Withdrawal,
-} from '../../src/protocols/support/types.ts'
+} from '../../src/embedded/protocols/support/types.ts'
 import type { CorePlan } from '../core/core-plan.ts'
 import { about, LeadershipClaims, leasesOf } from './leadership-claims.ts'
 

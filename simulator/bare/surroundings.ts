@@ -1,9 +1,9 @@
 /** The interfaces between the parts of a bare world. */
 import type { LossReason } from '../../src/contract/backend.ts'
-import type { ProtocolOptions } from '../../src/backends/logless/engine.ts'
-import type { EngineHost, HostOptions, PeerEngine } from '../../src/cluster/peer/peer-engine.ts'
-import type { GatewayLink, GatewayLinkEvents } from '../../src/cluster/wire/gateway-link.ts'
-import type { LogRecord } from '../../src/cluster/wire/messages.ts'
+import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
+import type { EngineHost, HostOptions, PeerEngine } from '../../src/embedded/cluster/peer/peer-engine.ts'
+import type { GatewayLink, GatewayLinkEvents } from '../../src/embedded/cluster/wire/gateway-link.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
 import type { Random } from '../../src/seams/random.ts'
 import type { CoreNetwork } from '../core/core-network.ts'
 import type { CoreAction, CorePlan } from '../core/core-plan.ts'

@@ -29,7 +29,7 @@ function loadedWith(file: string, loaded = new Set<string>()): Set<string> {
 it.each(worlds)('%s loads only files of this repository', (world) => {
   const loaded = [...loadedWith(join(root, 'simulator', `${world}.ts`))]
   expect(loaded.filter((name) => !name.startsWith('/'))).toEqual([])
-  expect(loaded).toContain(join(root, 'src/cluster/peer/embedded-peer.ts'))
+  expect(loaded).toContain(join(root, 'src/embedded/cluster/peer/embedded-peer.ts'))
 })
 
 it('detects a Node module', () => {

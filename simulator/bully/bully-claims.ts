@@ -1,6 +1,6 @@
 /** Claims about a bully with a quorum, checked at each event. */
-import type { BullyMessage, BullyRecord } from '../../src/protocols/bully/types.ts'
-import type { Withdrawal } from '../../src/protocols/support/types.ts'
+import type { BullyMessage, BullyRecord } from '../../src/embedded/protocols/bully/types.ts'
+import type { Withdrawal } from '../../src/embedded/protocols/support/types.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import { about } from '../bare/leadership-claims.ts'
 import { SupportClaims } from '../bare/support-claims.ts'

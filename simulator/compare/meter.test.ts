@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { Codec } from '../../src/cluster/wire/codec.ts'
+import type { Codec } from '../../src/embedded/cluster/wire/codec.ts'
 import type { Storage } from '../../src/seams/storage.ts'
 import type { Transport } from '../../src/seams/transport.ts'
 import { Meter } from './meter.ts'

@@ -1,12 +1,12 @@
 /** Counts the messages and writes of a peer at its seams, and drops some messages on request. */
 import type { Storage } from '../../src/seams/storage.ts'
 import type { Transport } from '../../src/seams/transport.ts'
-import type { Codec } from '../../src/cluster/wire/codec.ts'
+import type { Codec } from '../../src/embedded/cluster/wire/codec.ts'
 import type { Traffic } from './row.ts'
 
 /**
- * The header of a frame (`cluster/tcp/frame.ts`). Headers of TCP and IP are not counted, because the number of frames
- * in a packet varies.
+ * The header of a frame (`embedded/cluster/tcp/frame.ts`). Headers of TCP and IP are not counted, because the number of
+ * frames in a packet varies.
  */
 const FRAME_BYTES = 10
 

@@ -4,8 +4,8 @@
  */
 import { defineBackend } from '../../src/runtime/define-backend.ts'
 import type { BackendDriver, BackendEnv, Guarantee } from '../../src/contract/backend.ts'
-import { clusterIdOf } from '../../src/backends/embedded/cluster-id.ts'
-import { peerEdges } from '../../src/backends/embedded/peer-io.ts'
+import { clusterIdOf } from '../../src/embedded/drivers/embedded/cluster-id.ts'
+import { peerEdges } from '../../src/embedded/drivers/embedded/peer-io.ts'
 import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
 // The public `createElection` would elect nobody on a drained machine.

@@ -2,12 +2,12 @@
  * The claims about the registry. Raft's own promises are checked by `simulator/core/raft-safety-checks.ts`. The
  * names are those of `../invariants/`, which checks the whole stack.
  */
-import { voteResult } from '../../src/protocols/quorum/majority.ts'
-import type { Configuration } from '../../src/protocols/quorum/types.ts'
-import type { Entry } from '../../src/protocols/raft/types.ts'
-import type { SessionKey, Withdrawal } from '../../src/protocols/support/types.ts'
-import { apply, createRegistry, type Registry } from '../../src/registry/registry.ts'
-import type { Command, RegistryEvent } from '../../src/registry/types.ts'
+import { voteResult } from '../../src/embedded/protocols/quorum/majority.ts'
+import type { Configuration } from '../../src/embedded/protocols/quorum/types.ts'
+import type { Entry } from '../../src/embedded/protocols/raft/types.ts'
+import type { SessionKey, Withdrawal } from '../../src/embedded/protocols/support/types.ts'
+import { apply, createRegistry, type Registry } from '../../src/embedded/protocols/registry/registry.ts'
+import type { Command, RegistryEvent } from '../../src/embedded/protocols/registry/types.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import { about } from '../bare/leadership-claims.ts'
 import { SupportClaims } from '../bare/support-claims.ts'

@@ -1,5 +1,5 @@
 /** All that a seed decides about a run of the bare cores, as data; see `../plan.ts` for the whole stack. */
-import type { Exclusivity } from '../../src/registry/types.ts'
+import type { Exclusivity } from '../../src/embedded/protocols/registry/types.ts'
 import type { Timing } from '../../src/lease/timing.ts'
 import type { FaultClass, Mode, Way } from '../plan/plan.ts'
 

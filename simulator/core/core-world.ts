@@ -1,19 +1,25 @@
 /** The bare world of Raft: what only it has, around the world that all engines share. */
-import { RaftEngine } from '../../src/cluster/raft/raft-engine.ts'
-import type { EngineHost } from '../../src/cluster/peer/peer-engine.ts'
+import { RaftEngine } from '../../src/embedded/cluster/raft/raft-engine.ts'
+import type { EngineHost } from '../../src/embedded/cluster/peer/peer-engine.ts'
 import type {
   GatewayMessage,
   HolderMessage,
   LogRecord,
   PeerMessage,
-} from '../../src/cluster/wire/messages.ts'
-import type { ProtocolOptions } from '../../src/backends/logless/engine.ts'
-import { changeObstacle } from '../../src/protocols/raft/members.ts'
-import { createRaft, leaderOf, membersOf, type Raft } from '../../src/protocols/raft/state.ts'
-import { step as raftStep } from '../../src/protocols/raft/step.ts'
+} from '../../src/embedded/cluster/wire/messages.ts'
+import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
+import { changeObstacle } from '../../src/embedded/protocols/raft/members.ts'
+import { createRaft, leaderOf, membersOf, type Raft } from '../../src/embedded/protocols/raft/state.ts'
+import { step as raftStep } from '../../src/embedded/protocols/raft/step.ts'
 import { SafetyChecks, type CheckedPeer } from './raft-safety-checks.ts'
-import type { Entry, HardState, Members, RaftEffect, RaftInput } from '../../src/protocols/raft/types.ts'
-import type { Command } from '../../src/registry/types.ts'
+import type {
+  Entry,
+  HardState,
+  Members,
+  RaftEffect,
+  RaftInput,
+} from '../../src/embedded/protocols/raft/types.ts'
+import type { Command } from '../../src/embedded/protocols/registry/types.ts'
 import type { BareLife, BareSession } from '../bare/session-life.ts'
 import type { BareEngine, BareLog, BarePeerOptions, Machine, OwnAction } from '../bare/surroundings.ts'
 import { BareWorld } from '../bare/world.ts'

@@ -2,19 +2,19 @@
  * Raft's promises (Raft Figure 3) and ours, held against the whole history of a run, not only against this
  * moment.
  */
-import { voteResult } from '../../src/protocols/quorum/majority.ts'
-import type { PeerId } from '../../src/protocols/quorum/types.ts'
-import { isMembersChange, termAt } from '../../src/protocols/raft/log.ts'
-import { otherVoters } from '../../src/protocols/raft/members.ts'
-import { membersOf } from '../../src/protocols/raft/state.ts'
-import type { Raft } from '../../src/protocols/raft/state.ts'
+import { voteResult } from '../../src/embedded/protocols/quorum/majority.ts'
+import type { PeerId } from '../../src/embedded/protocols/quorum/types.ts'
+import { isMembersChange, termAt } from '../../src/embedded/protocols/raft/log.ts'
+import { otherVoters } from '../../src/embedded/protocols/raft/members.ts'
+import { membersOf } from '../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../src/embedded/protocols/raft/state.ts'
 import type {
   Entry,
   HardState,
   LoggedMembers,
   RaftEffect,
   RaftMessage,
-} from '../../src/protocols/raft/types.ts'
+} from '../../src/embedded/protocols/raft/types.ts'
 
 /** The checked state: that of a peer, and the durable records on its disk. */
 export interface CheckedPeer<Data> {

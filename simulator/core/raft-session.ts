@@ -1,17 +1,20 @@
-/** A session as `backends/raft/session.ts` has it, behind the interface of the engines without a log, and without promises. */
-import type { CandidacyProtocol } from '../../src/backends/logless/candidacy.ts'
-import type { ProtocolOptions } from '../../src/backends/logless/engine.ts'
-import { RaftLiveness } from '../../src/backends/raft/liveness.ts'
+/**
+ * A session as `embedded/drivers/raft/session.ts` has it, behind the interface of the engines without a log, and
+ * without promises.
+ */
+import type { CandidacyProtocol } from '../../src/embedded/drivers/logless/candidacy.ts'
+import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
+import { RaftLiveness } from '../../src/embedded/drivers/raft/liveness.ts'
 import {
   answerBatch,
   nextBatch,
   type Pending,
   type Requests,
-} from '../../src/backends/raft/request-batches.ts'
-import type { GatewayLink } from '../../src/cluster/wire/gateway-link.ts'
-import type { GatewayMessage, SessionState } from '../../src/cluster/wire/messages.ts'
+} from '../../src/embedded/drivers/raft/request-batches.ts'
+import type { GatewayLink } from '../../src/embedded/cluster/wire/gateway-link.ts'
+import type { GatewayMessage, SessionState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { CandidacyRequest } from '../../src/contract/backend.ts'
-import type { SessionRequest } from '../../src/registry/types.ts'
+import type { SessionRequest } from '../../src/embedded/protocols/registry/types.ts'
 import type { BareLife } from '../bare/session-life.ts'
 
 const ignored: Pending['answer'] = () => undefined

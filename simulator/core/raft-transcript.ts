@@ -1,8 +1,8 @@
 /** Messages, effects and states as one line each, for the golden transcripts in `scenarios/`. */
-import { lastIndex } from '../../src/protocols/raft/log.ts'
-import { durableIndex, leaderOf } from '../../src/protocols/raft/state.ts'
-import type { Raft } from '../../src/protocols/raft/state.ts'
-import type { Entry, Members, RaftEffect, RaftMessage } from '../../src/protocols/raft/types.ts'
+import { lastIndex } from '../../src/embedded/protocols/raft/log.ts'
+import { durableIndex, leaderOf } from '../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../src/embedded/protocols/raft/state.ts'
+import type { Entry, Members, RaftEffect, RaftMessage } from '../../src/embedded/protocols/raft/types.ts'
 
 export function formatMessage(message: RaftMessage<string>): string {
   const head = `${message.type} term=${message.term}`

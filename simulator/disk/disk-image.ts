@@ -2,11 +2,11 @@
  * The disk of one peer. It keeps groups of records, and turns them into the bytes of the real log format when a process
  * starts. So the product's own recovery reads torn writes and flipped bits.
  */
-import { missingBytes, type DurableMark } from '../../src/cluster/log/durable-mark.ts'
-import { encodeGroup, encodeHeader, encodeRecords } from '../../src/cluster/log/log-format.ts'
-import { scanLog, type LogContents } from '../../src/cluster/log/log-recovery.ts'
-import type { LogRecord } from '../../src/cluster/wire/messages.ts'
-import { isBlank, startsOf } from '../../src/cluster/wire/folder-records.ts'
+import { missingBytes, type DurableMark } from '../../src/embedded/cluster/log/durable-mark.ts'
+import { encodeGroup, encodeHeader, encodeRecords } from '../../src/embedded/cluster/log/log-format.ts'
+import { scanLog, type LogContents } from '../../src/embedded/cluster/log/log-recovery.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import { isBlank, startsOf } from '../../src/embedded/cluster/wire/folder-records.ts'
 import type { Recovered, Start } from '../../src/seams/storage.ts'
 import type { Tally } from '../network/route.ts'
 import type { Stream } from '../plan/random-streams.ts'

@@ -2,8 +2,8 @@
  * The model of PaxosLease is explored completely within small bounds, without a violation, and planted bugs are found.
  */
 import { describe, expect, it } from 'vitest'
-import { stepAcceptor } from '../../src/protocols/paxos/acceptor/acceptor.ts'
-import { received } from '../../src/protocols/paxos/proposer/proposer.ts'
+import { stepAcceptor } from '../../src/embedded/protocols/paxos/acceptor/acceptor.ts'
+import { received } from '../../src/embedded/protocols/paxos/proposer/proposer.ts'
 import { explore, type Exploration } from './explorer.ts'
 import { everybody, oneInstant as instant } from './paxos-bounds.ts'
 import {

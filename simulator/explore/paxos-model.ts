@@ -34,7 +34,7 @@ import {
   type ProposerMove,
   type ProposerProcess,
 } from './paxos-parts.ts'
-import type { PaxosReply, PaxosRequest } from '../../src/protocols/paxos/types.ts'
+import type { PaxosReply, PaxosRequest } from '../../src/embedded/protocols/paxos/types.ts'
 import { DeadMessages } from './paxos-dead-messages.ts'
 import { AcceptorSymmetry } from './paxos-symmetry.ts'
 

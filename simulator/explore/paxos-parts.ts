@@ -8,7 +8,7 @@ import {
   stepAcceptor,
   stopAcceptor,
   type Acceptor,
-} from '../../src/protocols/paxos/acceptor/acceptor.ts'
+} from '../../src/embedded/protocols/paxos/acceptor/acceptor.ts'
 import {
   beat,
   campaign,
@@ -18,14 +18,14 @@ import {
   wake,
   type Proposer,
   type ProposerEffect,
-} from '../../src/protocols/paxos/proposer/proposer.ts'
+} from '../../src/embedded/protocols/paxos/proposer/proposer.ts'
 import type {
   AcceptorInput,
   AcceptorRecord,
   PaxosReply,
   PaxosRequest,
-} from '../../src/protocols/paxos/types.ts'
-import { supportedSince } from '../../src/protocols/support/holder.ts'
+} from '../../src/embedded/protocols/paxos/types.ts'
+import { supportedSince } from '../../src/embedded/protocols/support/holder.ts'
 import { forgetNewcomer, settledAcceptor, settledProposer, settledRecord } from './paxos-settled.ts'
 
 export interface PaxosBounds {

@@ -2,11 +2,11 @@
  * Removes differences between states that cannot affect any promise, and messages without any further effect. So there
  * are fewer states. `paxos-model.test.ts` compares the result with the model without this.
  */
-import { CEILING_BLOCK } from '../../src/protocols/paxos/acceptor/ceiling.ts'
-import { isUnsure, type Acceptor } from '../../src/protocols/paxos/acceptor/state.ts'
-import type { Campaign, Proposer } from '../../src/protocols/paxos/proposer/state.ts'
-import type { AcceptorRecord, PaxosReply, PaxosRequest } from '../../src/protocols/paxos/types.ts'
-import type { SessionKey } from '../../src/protocols/support/types.ts'
+import { CEILING_BLOCK } from '../../src/embedded/protocols/paxos/acceptor/ceiling.ts'
+import { isUnsure, type Acceptor } from '../../src/embedded/protocols/paxos/acceptor/state.ts'
+import type { Campaign, Proposer } from '../../src/embedded/protocols/paxos/proposer/state.ts'
+import type { AcceptorRecord, PaxosReply, PaxosRequest } from '../../src/embedded/protocols/paxos/types.ts'
+import type { SessionKey } from '../../src/embedded/protocols/support/types.ts'
 
 /** The ceiling is some number above all promises. Only a restart could show which one. */
 export function settledRecord({ ceiling, longestLeaseMs }: AcceptorRecord): AcceptorRecord {

@@ -1,8 +1,8 @@
 /**
- * Acceptors are interchangeable. Neither `protocols/paxos` nor the counting of majorities compares their names, and a
- * proposer uses them only as keys. So two states that differ only in these names have the same future.
+ * Acceptors are interchangeable. Neither `embedded/protocols/paxos` nor the counting of majorities compares their
+ * names, and a proposer uses them only as keys. So two states that differ only in these names have the same future.
  */
-import type { Campaign } from '../../src/protocols/paxos/proposer/state.ts'
+import type { Campaign } from '../../src/embedded/protocols/paxos/proposer/state.ts'
 import { PairMemo, type Interner } from './interner.ts'
 import { channelOf } from './paxos-numbers.ts'
 import { acceptors, proposers, type ProposerProcess } from './paxos-parts.ts'

@@ -2,7 +2,7 @@
  * Claims over a whole history: the leader of each term, and the committed entries. The history is part of the state,
  * and has a number like everything else.
  */
-import type { Entry } from '../../src/protocols/raft/types.ts'
+import type { Entry } from '../../src/embedded/protocols/raft/types.ts'
 import { Interner, PairMemo } from './interner.ts'
 import { count, type Claim } from './raft-claims.ts'
 import type { Letter, Process } from './raft-process.ts'

@@ -1,7 +1,7 @@
 /** The Raft model is explored completely without a violation, and each planted bug is found. */
 import { describe, expect, it } from 'vitest'
 import { plantedBugs } from '../../test/support/raft/planted-bugs.ts'
-import { step } from '../../src/protocols/raft/step.ts'
+import { step } from '../../src/embedded/protocols/raft/step.ts'
 import { explore, type Exploration } from './explorer.ts'
 import { RaftModel } from './raft-model.ts'
 import type { Step } from './raft-process.ts'

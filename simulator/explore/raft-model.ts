@@ -2,7 +2,7 @@
  * A model of the Raft core and its disks: elections with pre-votes, crashes at every point between a decision and its
  * durability, a network that loses, repeats and reorders messages, and timers that fire at any time.
  */
-import { majoritySize } from '../../src/protocols/quorum/majority.ts'
+import { majoritySize } from '../../src/embedded/protocols/quorum/majority.ts'
 import { formatEffect, formatMessage } from '../core/raft-transcript.ts'
 import { PairMemo } from './interner.ts'
 import { MessageSets } from './message-set.ts'

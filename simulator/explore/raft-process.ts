@@ -2,10 +2,16 @@
  * One peer of the Raft model: the core, its disk, and messages and writes between the two. It never changes once it has
  * a number.
  */
-import { otherVoters } from '../../src/protocols/raft/members.ts'
-import { cloneRaft, createRaft } from '../../src/protocols/raft/state.ts'
-import type { Raft } from '../../src/protocols/raft/state.ts'
-import type { Entry, HardState, RaftEffect, RaftInput, RaftMessage } from '../../src/protocols/raft/types.ts'
+import { otherVoters } from '../../src/embedded/protocols/raft/members.ts'
+import { cloneRaft, createRaft } from '../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../src/embedded/protocols/raft/state.ts'
+import type {
+  Entry,
+  HardState,
+  RaftEffect,
+  RaftInput,
+  RaftMessage,
+} from '../../src/embedded/protocols/raft/types.ts'
 import { canonical } from './interner.ts'
 
 export type Step = (raft: Raft<string>, input: RaftInput<string>) => RaftEffect<string>[]

@@ -1,7 +1,7 @@
 /** What each step does to one peer of the Raft model. Every pair of a process and an input is calculated once. */
-import { otherVoters } from '../../src/protocols/raft/members.ts'
-import { step as realStep } from '../../src/protocols/raft/step.ts'
-import type { Entry, RaftInput, RaftOptions } from '../../src/protocols/raft/types.ts'
+import { otherVoters } from '../../src/embedded/protocols/raft/members.ts'
+import { step as realStep } from '../../src/embedded/protocols/raft/step.ts'
+import type { Entry, RaftInput, RaftOptions } from '../../src/embedded/protocols/raft/types.ts'
 import { isMandateError } from '../../src/errors.ts'
 import { Interner, PairMemo, canonical } from './interner.ts'
 import { brokenLocally, type Claim } from './raft-claims.ts'

@@ -4,8 +4,8 @@
  */
 import { canonical } from './interner.ts'
 import { count } from './raft-claims.ts'
-import type { Registry } from '../../src/registry/registry.ts'
-import type { Command, RegistryEvent } from '../../src/registry/types.ts'
+import type { Registry } from '../../src/embedded/protocols/registry/registry.ts'
+import type { Command, RegistryEvent } from '../../src/embedded/protocols/registry/types.ts'
 
 /** State that is kept from one entry to the next. */
 export interface Granted {

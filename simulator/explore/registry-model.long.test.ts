@@ -1,6 +1,6 @@
 /** The registry model is explored completely without a violation, and each planted bug is found. */
 import { describe, expect, it } from 'vitest'
-import { apply } from '../../src/registry/registry.ts'
+import { apply } from '../../src/embedded/protocols/registry/registry.ts'
 import { explore } from './explorer.ts'
 import { RegistryModel, type Apply } from './registry-model.ts'
 

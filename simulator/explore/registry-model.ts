@@ -2,8 +2,13 @@
  * A model of the registry with every sequence of a few commands that a log may have, including repeated batches, late
  * expiries and invalid grants. A state is a real registry.
  */
-import { apply, cloneRegistry, createRegistry, type Registry } from '../../src/registry/registry.ts'
-import type { Command, RegistryEvent } from '../../src/registry/types.ts'
+import {
+  apply,
+  cloneRegistry,
+  createRegistry,
+  type Registry,
+} from '../../src/embedded/protocols/registry/registry.ts'
+import type { Command, RegistryEvent } from '../../src/embedded/protocols/registry/types.ts'
 import { Interner, PairMemo, canonical } from './interner.ts'
 import type { ExploreBounds, Model, Sink, Told } from './model.ts'
 import { brokenBy, type Granted } from './registry-claims.ts'

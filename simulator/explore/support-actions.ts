@@ -1,5 +1,5 @@
 /** The actions of the support model, as numbers and as text. */
-import type { SupportMessage } from '../../src/protocols/support/types.ts'
+import type { SupportMessage } from '../../src/embedded/protocols/support/types.ts'
 
 const kinds = [
   'tick',

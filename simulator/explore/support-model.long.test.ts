@@ -1,6 +1,6 @@
 /** The support model is explored completely without a violation, and each planted bug is found. */
 import { describe, expect, it } from 'vitest'
-import { stepVoter } from '../../src/protocols/support/voter.ts'
+import { stepVoter } from '../../src/embedded/protocols/support/voter.ts'
 import { explore, type Exploration } from './explorer.ts'
 import { SupportModel, type SupportBounds } from './support-model.ts'
 import { session, supportRules, type SupportRules } from './support-parts.ts'

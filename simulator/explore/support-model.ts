@@ -2,8 +2,12 @@
  * A model of support: three voters with disks, a session, an arbiter that requests every possible withdrawal, a log,
  * and clocks with the largest permitted error. Time passes in steps, and no participant has to act by a certain step.
  */
-import { createHolder, isEndangered } from '../../src/protocols/support/holder.ts'
-import { createWithdrawals, withdrawalResult, withdrew } from '../../src/protocols/support/withdrawals.ts'
+import { createHolder, isEndangered } from '../../src/embedded/protocols/support/holder.ts'
+import {
+  createWithdrawals,
+  withdrawalResult,
+  withdrew,
+} from '../../src/embedded/protocols/support/withdrawals.ts'
 import { MessageSets } from './message-set.ts'
 import type { ExploreBounds, Model, Sink, Told } from './model.ts'
 import { actionOf, numberOf, textOf } from './support-actions.ts'

@@ -3,15 +3,15 @@
  * from now.
  */
 import { grantorSilenceMs } from '../../src/lease/deadline.ts'
-import type { Holder } from '../../src/protocols/support/holder.ts'
+import type { Holder } from '../../src/embedded/protocols/support/holder.ts'
 import type {
   LeaseBounds,
   SupportMessage,
   VoterEffect,
   VoterInput,
   Withdrawal,
-} from '../../src/protocols/support/types.ts'
-import { createVoter, stepVoter, type Voter } from '../../src/protocols/support/voter.ts'
+} from '../../src/embedded/protocols/support/types.ts'
+import { createVoter, stepVoter, type Voter } from '../../src/embedded/protocols/support/voter.ts'
 
 export const session = 's'
 export const voters = ['u', 'v', 'w']

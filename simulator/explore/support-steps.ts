@@ -3,8 +3,14 @@
  * once.
  */
 import { holderValidityMs } from '../../src/lease/deadline.ts'
-import { acknowledged, refused, reopened, sent, supportedSince } from '../../src/protocols/support/holder.ts'
-import type { SupportMessage } from '../../src/protocols/support/types.ts'
+import {
+  acknowledged,
+  refused,
+  reopened,
+  sent,
+  supportedSince,
+} from '../../src/embedded/protocols/support/holder.ts'
+import type { SupportMessage } from '../../src/embedded/protocols/support/types.ts'
 import { Interner, PairMemo, canonical } from './interner.ts'
 import { numberOf, type Kind } from './support-actions.ts'
 import {

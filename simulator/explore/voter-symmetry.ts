@@ -1,9 +1,10 @@
 /**
- * Voters are interchangeable. Neither `protocols/support` nor the counting of majorities compares their names, which
- * are only used as keys. So states that differ only in these names have the same future, and one of them is enough.
+ * Voters are interchangeable. Neither `embedded/protocols/support` nor the counting of majorities compares their names,
+ * which are only used as keys. So states that differ only in these names have the same future, and one of them is
+ * enough.
  */
-import type { Holder } from '../../src/protocols/support/holder.ts'
-import type { SupportMessage } from '../../src/protocols/support/types.ts'
+import type { Holder } from '../../src/embedded/protocols/support/holder.ts'
+import type { SupportMessage } from '../../src/embedded/protocols/support/types.ts'
 import { PairMemo } from './interner.ts'
 import type { MessageSets } from './message-set.ts'
 import { HOLDER, NETWORK, voters, type HolderProcess, type VoterProcess } from './support-parts.ts'

@@ -3,11 +3,11 @@
  * them, and the checkers in `invariants/` read them.
  */
 import type { Exclusivity, LossReason } from '../../src/contract/backend.ts'
-import type { LogRecord, PeerMessage, ObservedState } from '../../src/cluster/wire/messages.ts'
-import type { BullyReply, BullyRequest } from '../../src/backends/bully/messages.ts'
-import type { CarriedMessage, SessionAddress } from '../../src/cluster/logless/core.ts'
-import type { PaxosReply, PaxosRequest } from '../../src/protocols/paxos/types.ts'
-import type { Entry } from '../../src/protocols/raft/types.ts'
+import type { LogRecord, PeerMessage, ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
+import type { BullyReply, BullyRequest } from '../../src/embedded/drivers/bully/messages.ts'
+import type { CarriedMessage, SessionAddress } from '../../src/embedded/cluster/logless/core.ts'
+import type { PaxosReply, PaxosRequest } from '../../src/embedded/protocols/paxos/types.ts'
+import type { Entry } from '../../src/embedded/protocols/raft/types.ts'
 
 /** Requests to and answers of a peer's core, in an engine without a log. */
 export type EngineRequest = PaxosRequest | BullyRequest

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { PeerMessage } from '../../src/cluster/wire/messages.ts'
+import type { PeerMessage } from '../../src/embedded/cluster/wire/messages.ts'
 import type { HistoryEvent } from './history.ts'
 import { ensure, type Invariant } from '../invariants/invariant.ts'
 import { Judge } from './judge.ts'

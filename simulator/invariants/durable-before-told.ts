@@ -2,8 +2,8 @@
  * Persist before send (S8, Raft Figure 2): no message relies on a term, a vote or entries that a crash could undo.
  * Pre-votes promise nothing, so they are exempt.
  */
-import type { PeerId } from '../../src/protocols/quorum/types.ts'
-import type { RaftMessage } from '../../src/protocols/raft/types.ts'
+import type { PeerId } from '../../src/embedded/protocols/quorum/types.ts'
+import type { RaftMessage } from '../../src/embedded/protocols/raft/types.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, disksOf, type Disks, type Folder } from './models/disks.ts'

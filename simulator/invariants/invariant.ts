@@ -1,8 +1,8 @@
 /** The interface of every checker. It gets each event as it happens, and is called once more at the end. */
 import type { Exclusivity } from '../../src/contract/backend.ts'
 import type { Timing } from '../../src/lease/timing.ts'
-import type { RaftMessage } from '../../src/protocols/raft/types.ts'
-import type { SupportMessage } from '../../src/protocols/support/types.ts'
+import type { RaftMessage } from '../../src/embedded/protocols/raft/types.ts'
+import type { SupportMessage } from '../../src/embedded/protocols/support/types.ts'
 import type { AnyPeerMessage, HistoryEvent } from '../history/history.ts'
 import type { Protocol } from '../sweep/level.ts'
 

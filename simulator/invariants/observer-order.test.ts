@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { observerOrder } from './observer-order.ts'
 import { batch, campaign, grant, LogStory, release } from './testing/log-story.ts'
 import { judge, type Story, type StoryProcess } from './testing/story.ts'
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 
 const vacant: ObservedState = { is: 'vacant' }
 const led = (token: bigint, id = 'x', metadata = {}): ObservedState => ({ is: 'led', id, token, metadata })

@@ -3,7 +3,7 @@
  * that of the last one, and a token never follows a greater one. States may be skipped, because the newest one counts.
  */
 import type { Metadata } from '../../src/contract/backend.ts'
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'

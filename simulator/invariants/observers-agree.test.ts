@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { observersAgree } from './observers-agree.ts'
 import { LogStory } from './testing/log-story.ts'
 import { judge, type Story } from './testing/story.ts'
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 
 const led = (token: bigint): ObservedState => ({ is: 'led', id: 'x', token, metadata: {} })
 

@@ -1,4 +1,4 @@
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { commitEvents } from './models/committed-log.ts'

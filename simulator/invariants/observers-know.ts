@@ -2,7 +2,7 @@
  * As `observers-agree`, for engines without a log. In a whole core, an observer knows a leader that has led for a
  * while, by its token. It also knows that there is none if there has been no candidate for a while.
  */
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant, type LiveLeadership } from './invariant.ts'
 import { Campaigns } from './models/campaigns.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import type { PeerMessage } from '../../src/cluster/wire/messages.ts'
-import type { Command } from '../../src/registry/types.ts'
+import type { PeerMessage } from '../../src/embedded/cluster/wire/messages.ts'
+import type { Command } from '../../src/embedded/protocols/registry/types.ts'
 import { olderPeersCanRead } from './older-peers-can-read.ts'
 import { judge, raft } from './testing/story.ts'
 

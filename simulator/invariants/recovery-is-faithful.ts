@@ -3,7 +3,7 @@
  * refuse a damaged folder, but never an undamaged one. It cannot notice that the folder was replaced by an older copy,
  * so the other peers have to refuse it then.
  */
-import type { BullyRecord } from '../../src/protocols/bully/types.ts'
+import type { BullyRecord } from '../../src/embedded/protocols/bully/types.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, Disks, foldedFrom, type Folder } from './models/disks.ts'

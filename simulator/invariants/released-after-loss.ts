@@ -4,7 +4,7 @@
  */
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
-import { electionOf } from '../../src/protocols/paxos/proposer/state.ts'
+import { electionOf } from '../../src/embedded/protocols/paxos/proposer/state.ts'
 import { engineEvents, engineGrantsOf, type EngineGrants } from './models/engine-grants.ts'
 
 export const releasedAfterLoss: Invariant = {

@@ -3,7 +3,7 @@
  * after its own start, a voter grants no vote, and a leader grants none while it leads. This is checked only while the
  * voter's knowledge is certain: from a heartbeat that it answered at once, until an event that may end its loyalty.
  */
-import type { RaftMessage } from '../../src/protocols/raft/types.ts'
+import type { RaftMessage } from '../../src/embedded/protocols/raft/types.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 

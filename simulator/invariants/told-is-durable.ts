@@ -1,9 +1,9 @@
 /**
  * Persist before send, for engines without a log. A ballot is promised or accepted only below a ceiling that is on the
- * disk (src/protocols/paxos/README.md). A vote, a withdrawal and a reopening are sent only after they are written
- * (src/protocols/bully/README.md).
+ * disk (src/embedded/protocols/paxos/README.md). A vote, a withdrawal and a reopening are sent only after they are
+ * written (src/embedded/protocols/bully/README.md).
  */
-import type { BullyMessage, BullyRecord } from '../../src/protocols/bully/types.ts'
+import type { BullyMessage, BullyRecord } from '../../src/embedded/protocols/bully/types.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type CheckContext, type Checker, type Invariant } from './invariant.ts'
 import { diskEvents, disksOf, type Disks, type EngineRecord } from './models/disks.ts'

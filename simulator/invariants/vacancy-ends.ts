@@ -18,7 +18,7 @@ export const vacancyEnds: Invariant = {
   check: (context) => new VacancyEnds(context),
 }
 
-/** The values of `cluster/links/dial.ts` for heartbeats of up to 200 ms, and of the simulated network. */
+/** The values of `embedded/cluster/links/dial.ts` for heartbeats of up to 200 ms, and of the simulated network. */
 const handshakeMs = 2_000
 
 /**

@@ -33,13 +33,13 @@ export type SeedWorld =
   | 'classic-bully-cores'
 
 const worlds: readonly (readonly [folder: string, world: SeedWorld])[] = [
-  ['protocols/bully/classic/', 'classic-bully-cores'],
-  ['protocols/bully/', 'bully-cores'],
-  ['protocols/paxos/', 'paxos-cores'],
-  ['backends/bully/', 'bully'],
-  ['backends/paxos/', 'paxos'],
-  ['backends/logless/', 'logless'],
-  ['cluster/logless/', 'logless'],
+  ['embedded/protocols/bully/classic/', 'classic-bully-cores'],
+  ['embedded/protocols/bully/', 'bully-cores'],
+  ['embedded/protocols/paxos/', 'paxos-cores'],
+  ['embedded/drivers/bully/', 'bully'],
+  ['embedded/drivers/paxos/', 'paxos'],
+  ['embedded/drivers/logless/', 'logless'],
+  ['embedded/cluster/logless/', 'logless'],
 ]
 
 /** The engine whose seeds can detect a bug in this file of `src/`. */

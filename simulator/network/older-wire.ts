@@ -2,7 +2,7 @@
  * The messages between Raft peers that release 0.1.0 knows (`src/cluster/wire/codec.ts` of commit f537ad8). Its codecs drop
  * unknown fields, and reject unknown kinds of messages and commands. These tables never change.
  */
-import type { Command } from '../../src/registry/types.ts'
+import type { Command } from '../../src/embedded/protocols/registry/types.ts'
 import type { AnyPeerMessage } from '../history/history.ts'
 import { nameOf, type MessageName } from '../invariants/invariant.ts'
 

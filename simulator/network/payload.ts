@@ -1,5 +1,5 @@
 /** Messages on the simulated network travel as objects, or encoded if the plan says so. */
-import type { Codec } from '../../src/cluster/wire/codec.ts'
+import type { Codec } from '../../src/embedded/cluster/wire/codec.ts'
 import type { Frame } from '../../src/seams/connector.ts'
 
 class Carried {

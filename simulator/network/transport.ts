@@ -1,8 +1,8 @@
 /** The product's own transport and client on the simulated network, with events for the history. */
-import type { PeerIdentity } from '../../src/cluster/peer/peer-options.ts'
-import { connectClientOf } from '../../src/cluster/links/client-connection.ts'
-import { peerTransport } from '../../src/cluster/links/transport.ts'
-import type { Wire } from '../../src/cluster/wire/wire.ts'
+import type { PeerIdentity } from '../../src/embedded/cluster/peer/peer-options.ts'
+import { connectClientOf } from '../../src/embedded/cluster/links/client-connection.ts'
+import { peerTransport } from '../../src/embedded/cluster/links/transport.ts'
+import type { Wire } from '../../src/embedded/cluster/wire/wire.ts'
 import { MandateError } from '../../src/errors.ts'
 import type { Connector } from '../../src/seams/connector.ts'
 import type { ConnectClient, Transport } from '../../src/seams/transport.ts'

@@ -1,6 +1,6 @@
 /** Claims about ballots and leases of the bare Paxos cores, checked at each event. */
-import { electionInstance } from '../../src/protocols/paxos/proposer/state.ts'
-import type { AcceptorRecord, PaxosReply } from '../../src/protocols/paxos/types.ts'
+import { electionInstance } from '../../src/embedded/protocols/paxos/proposer/state.ts'
+import type { AcceptorRecord, PaxosReply } from '../../src/embedded/protocols/paxos/types.ts'
 import { about, LeadershipClaims, leasesOf } from '../bare/leadership-claims.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import type { CorePlan } from '../core/core-plan.ts'

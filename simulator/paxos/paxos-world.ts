@@ -1,17 +1,22 @@
 /** The bare world of Paxos. It inspects its acceptors before and after each step. */
-import { paxosEngine } from '../../src/backends/paxos/engine.ts'
-import type { Core, CoreStart } from '../../src/cluster/logless/core.ts'
-import type { EngineTap } from '../../src/cluster/logless/peer-options.ts'
+import { paxosEngine } from '../../src/embedded/drivers/paxos/engine.ts'
+import type { Core, CoreStart } from '../../src/embedded/cluster/logless/core.ts'
+import type { EngineTap } from '../../src/embedded/cluster/logless/peer-options.ts'
 import {
   createAcceptor,
   stepAcceptor,
   stopAcceptor,
   type Acceptor,
-} from '../../src/protocols/paxos/acceptor/acceptor.ts'
-import { isUnsure } from '../../src/protocols/paxos/acceptor/state.ts'
-import { electionInstance } from '../../src/protocols/paxos/proposer/state.ts'
-import type { AcceptorRecord, Owner, PaxosReply, PaxosRequest } from '../../src/protocols/paxos/types.ts'
-import { majoritySize } from '../../src/protocols/quorum/majority.ts'
+} from '../../src/embedded/protocols/paxos/acceptor/acceptor.ts'
+import { isUnsure } from '../../src/embedded/protocols/paxos/acceptor/state.ts'
+import { electionInstance } from '../../src/embedded/protocols/paxos/proposer/state.ts'
+import type {
+  AcceptorRecord,
+  Owner,
+  PaxosReply,
+  PaxosRequest,
+} from '../../src/embedded/protocols/paxos/types.ts'
+import { majoritySize } from '../../src/embedded/protocols/quorum/majority.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import { LoglessWorld, writtenIn, type LoglessWords } from '../bare/logless.ts'
 import type { BareLog, Machine } from '../bare/surroundings.ts'

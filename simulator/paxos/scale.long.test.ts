@@ -1,13 +1,13 @@
 /** How long simultaneous candidates need, and what a session with very many elections costs. */
 import { expect, it } from 'vitest'
-import { createAcceptor, stepAcceptor } from '../../src/protocols/paxos/acceptor/acceptor.ts'
+import { createAcceptor, stepAcceptor } from '../../src/embedded/protocols/paxos/acceptor/acceptor.ts'
 import {
   beat,
   campaign,
   createProposer,
   received,
   type ProposerEffect,
-} from '../../src/protocols/paxos/proposer/proposer.ts'
+} from '../../src/embedded/protocols/paxos/proposer/proposer.ts'
 import { Trace } from '../history/trace.ts'
 import { drawPaxosPlan } from './paxos-plan.ts'
 import { PaxosWorld } from './paxos-world.ts'

@@ -3,7 +3,7 @@ import { changesMembers, withChangedMembers } from '../variants/changed-members.
 import { withDiscovery } from '../variants/discovery.ts'
 import { losesDisks, withLostDisks } from '../variants/lost-disks.ts'
 import { withOlderPeers } from '../variants/older-peers.ts'
-import type { TuningMode } from '../../src/cluster/peer/peer-options.ts'
+import type { TuningMode } from '../../src/embedded/cluster/peer/peer-options.ts'
 import { resolveTiming, type Timing, type TimingInput } from '../../src/lease/timing.ts'
 import { shortestLeaseMs } from '../../src/lease/timing-rules.ts'
 import { drawActions } from './draw-actions.ts'

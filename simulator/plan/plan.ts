@@ -4,7 +4,7 @@
  * plan.
  */
 import type { Exclusivity } from '../../src/contract/backend.ts'
-import type { TuningMode } from '../../src/cluster/peer/peer-options.ts'
+import type { TuningMode } from '../../src/embedded/cluster/peer/peer-options.ts'
 import type { Timing } from '../../src/lease/timing.ts'
 import type { SeamCall } from '../world/incarnation.ts'
 import type { RouteQuality } from '../network/route.ts'

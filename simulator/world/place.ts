@@ -5,7 +5,7 @@
 import { createElection, type Election } from '../../src/election/election.ts'
 import type { Leadership } from '../../src/election/leadership.ts'
 import type { ElectionState } from '../../src/election/observe.ts'
-import type { ObservedState } from '../../src/cluster/wire/messages.ts'
+import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { Timer } from '../../src/seams/clock.ts'
 import type { Told } from '../history/judge.ts'
 import { codeOf, LeadershipInUse, reportEnd } from './leadership-in-use.ts'

@@ -1,7 +1,7 @@
 /** The program of a process: a backend on the simulated seams, and the candidates that use it. */
 import { defineBackend } from '../../src/runtime/define-backend.ts'
 import type { Backend, BackendDriver, BackgroundFailure } from '../../src/contract/backend.ts'
-import { RaftDriver } from '../../src/backends/raft/driver.ts'
+import { RaftDriver } from '../../src/embedded/drivers/raft/driver.ts'
 import { MandateError } from '../../src/errors.ts'
 import type { Disk } from '../disk/disk.ts'
 import { storageOn } from '../disk/disk-storage.ts'

@@ -6,14 +6,14 @@
  *
  * @module
  */
-import { classicEngine } from './bully/classic/engine.ts'
-import { bullyEngine } from './bully/engine.ts'
-import type { EmbeddedOptions } from './embedded/options.ts'
-import { loglessBackend, type LoglessBackend } from './assembly/logless-backend.ts'
+import { classicEngine } from '../embedded/drivers/bully/classic/engine.ts'
+import { bullyEngine } from '../embedded/drivers/bully/engine.ts'
+import type { EmbeddedOptions } from '../embedded/drivers/embedded/options.ts'
+import { loglessBackend, type LoglessBackend } from '../embedded/drivers/assembly/logless-backend.ts'
 import { invalidOption } from '../input/invalid-option.ts'
 
-export type * from './embedded/public-types.ts'
-export type { LoglessBackend } from './assembly/logless-backend.ts'
+export type * from '../embedded/drivers/embedded/public-types.ts'
+export type { LoglessBackend } from '../embedded/drivers/assembly/logless-backend.ts'
 
 /**
  * The options of `raft()`, except those for the Raft log and the Raft leader. The data directory is compacted, but

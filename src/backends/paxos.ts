@@ -5,12 +5,12 @@
  *
  * @module
  */
-import type { EmbeddedOptions } from './embedded/options.ts'
-import { loglessBackend, type LoglessBackend } from './assembly/logless-backend.ts'
-import { paxosEngine } from './paxos/engine.ts'
+import type { EmbeddedOptions } from '../embedded/drivers/embedded/options.ts'
+import { loglessBackend, type LoglessBackend } from '../embedded/drivers/assembly/logless-backend.ts'
+import { paxosEngine } from '../embedded/drivers/paxos/engine.ts'
 
-export type * from './embedded/public-types.ts'
-export type { LoglessBackend } from './assembly/logless-backend.ts'
+export type * from '../embedded/drivers/embedded/public-types.ts'
+export type { LoglessBackend } from '../embedded/drivers/assembly/logless-backend.ts'
 
 /** The options of `raft()`, except those for the Raft log and the Raft leader. */
 export type PaxosOptions = EmbeddedOptions

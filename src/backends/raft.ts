@@ -5,23 +5,26 @@
  * @module
  */
 import { resolve } from 'node:path'
-import { raftWire } from '../cluster/wire/wire.ts'
+import { raftWire } from '../embedded/cluster/wire/wire.ts'
 import type { Cancellable } from '../contract/backend.ts'
-import { embeddedBackend } from './assembly/embedded-backend.ts'
-import { checkEmbeddedOptions } from './embedded/options.ts'
+import { embeddedBackend } from '../embedded/drivers/assembly/embedded-backend.ts'
+import { checkEmbeddedOptions } from '../embedded/drivers/embedded/options.ts'
 import { OpenCalls } from '../runtime/open-calls.ts'
-import { RAFT_RULES, type RaftOptions } from './raft/options.ts'
-import { discoveringBackend, type DiscoveryOptions } from './assembly/discovering-backend.ts'
-import { checkChange, ignoredKey } from './raft/change-members.ts'
-import { RaftDriver } from './raft/driver.ts'
-import { LingeringDriver } from './raft/lingering-driver.ts'
-import type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
+import { RAFT_RULES, type RaftOptions } from '../embedded/drivers/raft/options.ts'
+import {
+  discoveringBackend,
+  type DiscoveryOptions,
+} from '../embedded/drivers/assembly/discovering-backend.ts'
+import { checkChange, ignoredKey } from '../embedded/drivers/raft/change-members.ts'
+import { RaftDriver } from '../embedded/drivers/raft/driver.ts'
+import { LingeringDriver } from '../embedded/drivers/raft/lingering-driver.ts'
+import type { MembersChange, RaftBackend } from '../embedded/drivers/raft/raft-backend.ts'
 
-export type { Discover } from '../cluster/tcp/look-up.ts'
-export type * from './embedded/public-types.ts'
-export type { DiscoveryOptions } from './assembly/discovering-backend.ts'
-export type { RaftOptions } from './raft/options.ts'
-export type { MembersChange, RaftBackend } from './raft/raft-backend.ts'
+export type { Discover } from '../embedded/cluster/tcp/look-up.ts'
+export type * from '../embedded/drivers/embedded/public-types.ts'
+export type { DiscoveryOptions } from '../embedded/drivers/assembly/discovering-backend.ts'
+export type { RaftOptions } from '../embedded/drivers/raft/options.ts'
+export type { MembersChange, RaftBackend } from '../embedded/drivers/raft/raft-backend.ts'
 
 /**
  * Creates an embedded Raft backend. Either list the members in `peers`, or set `discover` to let the replicas find each

@@ -1,7 +1,7 @@
 import type { BackendEnv } from '../contract/backend.ts'
 import { unknownOption } from '../input/unknown-options.ts'
 import { MandateError, shown } from '../errors.ts'
-import { afterCheck, unchecked, type Hysteresis } from '../protocols/detector/hysteresis.ts'
+import { afterCheck, unchecked, type Hysteresis } from './hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 import { invalidOption } from '../input/invalid-option.ts'
 import { inCurrentContext } from '../waiting/async-context.ts'

@@ -3,7 +3,7 @@ import type { DeprecatedClock } from '../contract/clock-option.ts'
 import { shown } from '../errors.ts'
 import { anchor, elapsedSince } from '../system/elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from '../system/elapsed.ts'
-import { Heap } from '../protocols/heap.ts'
+import { Heap } from '../embedded/protocols/heap.ts'
 
 export interface ManualClockOptions {
   /** How many ms the clock counts in 1 ms of true time. @default 1 */

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { TlsFiles } from '../../src/cluster/tcp/credentials.ts'
+import type { TlsFiles } from '../../src/embedded/cluster/tcp/credentials.ts'
 
 const DAY_MS = 24 * 60 * 60 * 1000
 /** LibreSSL, the `openssl` of macOS, names the curve only on request. */

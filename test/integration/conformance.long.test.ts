@@ -8,7 +8,7 @@ import { describe, expect, it, vi } from 'vitest'
 import type { Backend } from '../../src/contract/backend.ts'
 import { raft } from '../../src/backends/raft.ts'
 import { resolveTiming } from '../../src/lease/timing.ts'
-import { raftCapabilities } from '../../src/backends/raft/driver.ts'
+import { raftCapabilities } from '../../src/embedded/drivers/raft/driver.ts'
 import {
   backendConformance,
   type ConformanceSetup,

@@ -1,6 +1,6 @@
 /** Members and clients that do not know the present Raft leader, because it was added later. */
 import { afterEach, expect, it, onTestFinished } from 'vitest'
-import { missingQuorum } from '../../src/backends/embedded/missing-quorum.ts'
+import { missingQuorum } from '../../src/embedded/drivers/embedded/missing-quorum.ts'
 import { createElection } from '../../src/index.ts'
 import { eventually, Loopback, peerTable } from './loopback.ts'
 

@@ -4,7 +4,7 @@ import { connect, type Socket } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it, test } from 'vitest'
 import { createElection, type Leadership } from '../../src/index.ts'
 import type { RaftBackend } from '../../src/backends/raft.ts'
-import { encodeFrame } from '../../src/cluster/tcp/frame.ts'
+import { encodeFrame } from '../../src/embedded/cluster/tcp/frame.ts'
 import { eventually, Loopback, peerTable, portOf, raftLeader, refusal, type Peers } from './loopback.ts'
 
 let stage: Loopback

@@ -6,6 +6,7 @@ import {
   checkImports,
   checkRepositoryImports,
   importsOf,
+  readSources,
   ROOMS,
   roomOf,
 } from '../../scripts/check-imports.mjs'
@@ -24,42 +25,48 @@ describe('the import checker lets pass', () => {
   it.each([
     ['errors.ts', 'seams/clock.ts', 'no'],
     ['seams/clock.ts', 'errors.ts', 'yes'],
-    ['protocols/raft/step.ts', 'registry/apply.ts', 'yes'],
-    ['protocols/raft/step.ts', 'protocols/quorum/count.ts', 'yes'],
-    ['protocols/raft/step.ts', 'fencing/guard.ts', 'no'],
-    ['protocols/raft/step.ts', 'observability/channels.ts', 'no'],
-    ['protocols/raft/step.ts', 'system/clock.ts', 'no'],
-    ['lease/deadline.ts', 'cluster/raft/raft-engine.ts', 'no'],
-    ['cluster/raft/raft-engine.ts', 'protocols/raft/step.ts', 'yes'],
-    ['cluster/raft/raft-engine.ts', 'system/clock.ts', 'no'],
-    ['cluster/tcp/socket.ts', 'system/clock.ts', 'yes'],
-    ['cluster/raft/raft-engine.ts', 'contract/backend.ts', 'no'],
-    ['backends/raft.ts', 'cluster/raft/raft-engine.ts', 'yes'],
+    ['embedded/protocols/raft/step.ts', 'embedded/protocols/registry/apply.ts', 'yes'],
+    ['embedded/protocols/raft/step.ts', 'embedded/protocols/quorum/count.ts', 'yes'],
+    ['embedded/protocols/raft/step.ts', 'fencing/guard.ts', 'no'],
+    ['embedded/protocols/raft/step.ts', 'observability/channels.ts', 'no'],
+    ['embedded/protocols/raft/step.ts', 'system/clock.ts', 'no'],
+    ['lease/deadline.ts', 'embedded/cluster/raft/raft-engine.ts', 'no'],
+    ['embedded/cluster/raft/raft-engine.ts', 'embedded/protocols/raft/step.ts', 'yes'],
+    ['embedded/cluster/raft/raft-engine.ts', 'system/clock.ts', 'no'],
+    ['embedded/cluster/tcp/socket.ts', 'system/clock.ts', 'yes'],
+    ['embedded/cluster/raft/raft-engine.ts', 'contract/backend.ts', 'no'],
+    ['backends/raft.ts', 'embedded/cluster/raft/raft-engine.ts', 'yes'],
     ['backends/raft.ts', 'election/election.ts', 'no'],
     ['election/lead.ts', 'contract/backend.ts', 'yes'],
     ['election/lead.ts', 'backends/raft.ts', 'no'],
-    ['election/lead.ts', 'cluster/raft/raft-engine.ts', 'no'],
+    ['election/lead.ts', 'embedded/cluster/raft/raft-engine.ts', 'no'],
     ['election/lead.ts', 'observability/metrics.ts', 'no'],
-    ['observability/metrics.ts', 'election/lead.ts', 'yes'],
+    ['election/health.ts', 'embedded/protocols/detector/detector.ts', 'no'],
+    ['backends/database/campaign.ts', 'embedded/drivers/embedded/refusals.ts', 'no'],
+    ['backends/postgres.ts', 'backends/raft.ts', 'no'],
+    ['embedded/drivers/raft/session.ts', 'embedded/cluster/wire/messages.ts', 'yes'],
+    ['embedded/cluster/wire/messages.ts', 'embedded/drivers/raft/session.ts', 'no'],
+    ['lease/deadline.ts', 'embedded/protocols/quorum/count.ts', 'no'],
+    ['observability/metrics.ts', 'contract/backend.ts', 'yes'],
     ['index.ts', 'system/clock.ts', 'yes'],
     ['index.ts', '../simulator/run.ts', 'no'],
     ['cli/main.ts', '../simulator/run.ts', 'no'],
     ['cli/commands/index.ts', '../simulator/run.ts', 'yes'],
-    ['cluster/raft/raft-engine.test.ts', '../simulator/run.ts', 'yes'],
-    ['../simulator/run.ts', 'cluster/raft/raft-engine.ts', 'yes'],
+    ['embedded/cluster/raft/raft-engine.test.ts', '../simulator/run.ts', 'yes'],
+    ['../simulator/run.ts', 'embedded/cluster/raft/raft-engine.ts', 'yes'],
     ['backends/raft.ts', 'testing/index.ts', 'no'],
   ])('%s importing %s: %s', (from, to, allowed) => {
     expect(check(importing(from, to)).length === 0 ? 'yes' : 'no').toBe(allowed)
   })
 
   it.each([
-    ['protocols/raft/step.ts', 'node:crypto', 'no'],
-    ['cluster/raft/raft-engine.ts', 'node:net', 'no'],
-    ['cluster/session.ts', 'node:timers', 'no'],
-    ['cluster/tcp/socket.ts', 'node:net', 'yes'],
-    ['cluster/log/segment.ts', 'node:fs', 'yes'],
-    ['cluster/log/append-worker.ts', 'node:worker_threads', 'yes'],
-    ['cluster/tcp/socket.ts', 'ws', 'no'],
+    ['embedded/protocols/raft/step.ts', 'node:crypto', 'no'],
+    ['embedded/cluster/raft/raft-engine.ts', 'node:net', 'no'],
+    ['embedded/cluster/session.ts', 'node:timers', 'no'],
+    ['embedded/cluster/tcp/socket.ts', 'node:net', 'yes'],
+    ['embedded/cluster/log/segment.ts', 'node:fs', 'yes'],
+    ['embedded/cluster/log/append-worker.ts', 'node:worker_threads', 'yes'],
+    ['embedded/cluster/tcp/socket.ts', 'ws', 'no'],
     ['election/lead.ts', 'yaml', 'no'],
     ['cli/main.ts', 'commander', 'yes'],
     ['seams/clock.ts', 'node:perf_hooks', 'no'],
@@ -125,21 +132,37 @@ describe('the rule over the whole repository', () => {
     try {
       mkdirSync(join(root, 'src'))
       expect(checkRepositoryImports(root)).toHaveLength(1)
-      for (const [path, text] of Object.entries(importing('protocols/a.ts', 'cluster/tcp/socket.ts'))) {
+      for (const [path, text] of Object.entries(
+        importing('embedded/protocols/a.ts', 'embedded/cluster/tcp/socket.ts'),
+      )) {
         mkdirSync(dirname(join(root, 'src', path)), { recursive: true })
         writeFileSync(join(root, 'src', path), text)
       }
       expect(checkRepositoryImports(root)).toEqual([
-        'src/protocols/a.ts: protocols must not import cluster (src/cluster/tcp/socket.ts)',
+        'src/embedded/protocols/a.ts: embedded/protocols must not import embedded/cluster (src/embedded/cluster/tcp/socket.ts)',
       ])
     } finally {
       rmSync(root, { recursive: true })
     }
   })
 
+  it('permits no import between folders that the code does not use', () => {
+    const used = new Set<string>()
+    for (const [path, text] of readSources(join(import.meta.dirname, '../..')) as Map<string, string>) {
+      const specifiers: string[] = path.endsWith('.test.ts') ? [] : importsOf(text).specifiers
+      for (const specifier of specifiers.filter((each) => each.startsWith('.')))
+        used.add(`${roomOf(path)} -> ${roomOf(posix.join(posix.dirname(path), specifier))}`)
+    }
+    const permitted = Object.entries(ROOMS).flatMap(([room, { imports }]) =>
+      imports.map((target: string) => `${room} -> ${target}`),
+    )
+    expect(permitted.filter((permission) => !used.has(permission))).toEqual([])
+  })
+
   it('assigns every folder of the table', () => {
     const paths = Object.keys(ROOMS).map((room) => {
       if (room === 'simulator') return 'simulator/run.ts'
+      if (room === 'engines') return 'src/backends/raft.ts'
       if (room === 'index' || room === 'errors') return `src/${room}.ts`
       return room === 'channels' || room === 'metrics' ? `src/observability/${room}.ts` : `src/${room}/x.ts`
     })

@@ -2,7 +2,7 @@
 import { rmSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import type { TlsFiles } from '../../src/cluster/tcp/credentials.ts'
+import type { TlsFiles } from '../../src/embedded/cluster/tcp/credentials.ts'
 import { messageOf } from '../../src/errors.ts'
 import { backendFromUrl } from '../../src/url/index.ts'
 import { Stage } from '../cli/processes.ts'

@@ -1,4 +1,4 @@
-import type { Detector } from '../../src/protocols/detector/detector.ts'
+import type { Detector } from '../../src/embedded/protocols/detector/detector.ts'
 
 /** Always waits for the same time, so that time must fit the worst conditions. */
 export function fixedDetector(silenceMs: number): Detector {

@@ -4,8 +4,8 @@ import type {
   ClassicMessage,
   ClassicRecord,
   Leadership as Claimed,
-} from '../../../src/protocols/bully/classic/types.ts'
-import { compareRanks } from '../../../src/protocols/bully/rank.ts'
+} from '../../../src/embedded/protocols/bully/classic/types.ts'
+import { compareRanks } from '../../../src/embedded/protocols/bully/rank.ts'
 import { rankOf, type AdvisoryRank } from '../../../src/contract/advisory-rank.ts'
 import type { Leadership } from '../../bare/candidate.ts'
 import { Claims } from '../../bare/leadership-claims.ts'

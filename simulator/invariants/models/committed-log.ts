@@ -1,6 +1,6 @@
 /** The log as far as any peer has learned that it is committed. By State Machine Safety there is only one. */
-import type { Entry } from '../../../src/protocols/raft/types.ts'
-import type { Command } from '../../../src/registry/types.ts'
+import type { Entry } from '../../../src/embedded/protocols/raft/types.ts'
+import type { Command } from '../../../src/embedded/protocols/registry/types.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import { disksOf, type Disks } from './disks.ts'
 import { Model, shared } from './shared.ts'

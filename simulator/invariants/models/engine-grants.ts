@@ -3,10 +3,10 @@
  * accepted it according to their cores (Paxos), or voted for it according to their disks (bully).
  */
 import type { Exclusivity } from '../../../src/contract/backend.ts'
-import type { SessionAddress } from '../../../src/cluster/logless/core.ts'
-import { electionOf } from '../../../src/protocols/paxos/proposer/state.ts'
-import type { PaxosReply } from '../../../src/protocols/paxos/types.ts'
-import type { Ballot, BullyRecord } from '../../../src/protocols/bully/types.ts'
+import type { SessionAddress } from '../../../src/embedded/cluster/logless/core.ts'
+import { electionOf } from '../../../src/embedded/protocols/paxos/proposer/state.ts'
+import type { PaxosReply } from '../../../src/embedded/protocols/paxos/types.ts'
+import type { Ballot, BullyRecord } from '../../../src/embedded/protocols/bully/types.ts'
 import type { EngineRequest, HistoryEvent } from '../../history/history.ts'
 import { diskEvents, disksOf, type Disks, type EngineRecord } from './disks.ts'
 import { isMajority } from './majority.ts'

@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { apply, createRegistry, type Registry } from '../../../src/registry/registry.ts'
-import type { Command, RegistryEvent, SessionRequest } from '../../../src/registry/types.ts'
+import { apply, createRegistry, type Registry } from '../../../src/embedded/protocols/registry/registry.ts'
+import type {
+  Command,
+  RegistryEvent,
+  SessionRequest,
+} from '../../../src/embedded/protocols/registry/types.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import type { CheckContext } from '../invariant.ts'

@@ -3,7 +3,12 @@
  * reports of the product to its users are compared with it.
  */
 import type { Exclusivity } from '../../../src/contract/backend.ts'
-import type { Command, FreedReason, Metadata, SessionRequest } from '../../../src/registry/types.ts'
+import type {
+  Command,
+  FreedReason,
+  Metadata,
+  SessionRequest,
+} from '../../../src/embedded/protocols/registry/types.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import { committedLogOf, type CommittedLog } from './committed-log.ts'
 import { Model, shared } from './shared.ts'

@@ -1,7 +1,7 @@
 /** Entries and records for histories written by hand. */
-import type { LogRecord } from '../../../src/cluster/wire/messages.ts'
-import type { Entry } from '../../../src/protocols/raft/types.ts'
-import type { Command, SessionRequest } from '../../../src/registry/types.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { Entry } from '../../../src/embedded/protocols/raft/types.ts'
+import type { Command, SessionRequest } from '../../../src/embedded/protocols/registry/types.ts'
 import type { StoryProcess } from './story.ts'
 
 export const entry = (index: number, term: number, data: Command | null = null): Entry<Command> => ({

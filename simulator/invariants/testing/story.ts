@@ -3,11 +3,11 @@
  * and send messages, and the checker gets each event as in the simulated world.
  */
 import type { Exclusivity, LossReason } from '../../../src/contract/backend.ts'
-import type { LogRecord, ObservedState, PeerMessage } from '../../../src/cluster/wire/messages.ts'
+import type { LogRecord, ObservedState, PeerMessage } from '../../../src/embedded/cluster/wire/messages.ts'
 import { timingPresets } from '../../../src/lease/timing.ts'
-import type { Entry, RaftMessage } from '../../../src/protocols/raft/types.ts'
-import type { SupportMessage } from '../../../src/protocols/support/types.ts'
-import type { Command } from '../../../src/registry/types.ts'
+import type { Entry, RaftMessage } from '../../../src/embedded/protocols/raft/types.ts'
+import type { SupportMessage } from '../../../src/embedded/protocols/support/types.ts'
+import type { Command } from '../../../src/embedded/protocols/registry/types.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import type { Protocol } from '../../sweep/level.ts'
 import type { CheckContext, Checker, Invariant, LiveLeadership } from '../invariant.ts'

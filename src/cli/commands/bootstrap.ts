@@ -2,14 +2,19 @@
  * `mandate bootstrap`: bootstraps a cluster from the running replicas, even if some discovered addresses do not
  * respond.
  */
-import { noReplicaAnswers } from '../../backends/raft/view-without-cluster.ts'
+import { noReplicaAnswers } from '../../embedded/drivers/raft/view-without-cluster.ts'
 import { setTimeout as pause } from 'node:timers/promises'
-import { askReplicas, orderReplica } from '../../cluster/discovery/ask-replica.ts'
-import { foundersNeeded, isReady, tooFew } from '../../cluster/discovery/decision.ts'
-import { plansIn, replicasIn, type ClusterPlan, type Located } from '../../cluster/wire/discovery-messages.ts'
-import { credentialsOf } from '../../cluster/tcp/credentials.ts'
-import { lookUpOf } from '../../cluster/tcp/look-up.ts'
-import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
+import { askReplicas, orderReplica } from '../../embedded/cluster/discovery/ask-replica.ts'
+import { foundersNeeded, isReady, tooFew } from '../../embedded/cluster/discovery/decision.ts'
+import {
+  plansIn,
+  replicasIn,
+  type ClusterPlan,
+  type Located,
+} from '../../embedded/cluster/wire/discovery-messages.ts'
+import { credentialsOf } from '../../embedded/cluster/tcp/credentials.ts'
+import { lookUpOf } from '../../embedded/cluster/tcp/look-up.ts'
+import { tcpConnector } from '../../embedded/cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../errors.ts'
 import { systemClock } from '../../system/clock.ts'
 import { version } from '../../version.ts'

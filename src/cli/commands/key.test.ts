@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, expect, it } from 'vitest'
-import { limitedKey } from '../../cluster/tcp/credentials.ts'
+import { limitedKey } from '../../embedded/cluster/tcp/credentials.ts'
 import type { CommandContext } from '../config/command.ts'
 import { key } from './key.ts'
 

@@ -1,6 +1,6 @@
 /** `mandate key ROLE`: derives a client's key from the cluster's secret. */
 import { resolve } from 'node:path'
-import { limitedKey } from '../../cluster/tcp/credentials.ts'
+import { limitedKey } from '../../embedded/cluster/tcp/credentials.ts'
 import { MandateError } from '../../errors.ts'
 import { roles } from '../../seams/connector.ts'
 import type { CommandContext } from '../config/command.ts'

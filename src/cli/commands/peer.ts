@@ -1,5 +1,5 @@
 /** `mandate peer`: a peer that votes, and does not campaign. */
-import { ownPlace } from '../../backends/raft/replica-identity.ts'
+import { ownPlace } from '../../embedded/drivers/raft/replica-identity.ts'
 import { MandateError } from '../../errors.ts'
 import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clusterIdOf } from '../../backends/embedded/cluster-id.ts'
+import { clusterIdOf } from '../../embedded/drivers/embedded/cluster-id.ts'
 import { tooFewLeft } from './recover.ts'
 
 const first = { a: 'a:1', b: 'b:1', c: 'c:1' }

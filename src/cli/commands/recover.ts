@@ -1,9 +1,9 @@
 /** `mandate recover`: makes the surviving voters abandon the lost ones and bootstrap a new cluster. */
 import { setTimeout as pause } from 'node:timers/promises'
-import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
-import { orderReplica } from '../../cluster/discovery/ask-replica.ts'
-import { credentialsOf } from '../../cluster/tcp/credentials.ts'
-import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'
+import type { ClusterView } from '../../embedded/drivers/embedded/cluster-view.ts'
+import { orderReplica } from '../../embedded/cluster/discovery/ask-replica.ts'
+import { credentialsOf } from '../../embedded/cluster/tcp/credentials.ts'
+import { tcpConnector } from '../../embedded/cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../errors.ts'
 import { systemClock } from '../../system/clock.ts'
 import { version } from '../../version.ts'
@@ -18,7 +18,7 @@ import { engineOf, idOf, statusOf, type Listed } from '../diagnosis/peer-lists.t
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { readerOf } from '../diagnosis/read-only-backend.ts'
 import { printJson, tell } from '../terminal/streams.ts'
-import { isBlank } from '../../cluster/wire/peer-problem.ts'
+import { isBlank } from '../../embedded/cluster/wire/peer-problem.ts'
 import { recoverSettings } from '../operator/settings.ts'
 
 /** Long enough for the voters to leave their cluster, and for the leases that they know of to expire. */

@@ -16,7 +16,7 @@ import { checkElectionName } from '../config/election-name.ts'
 import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { listedElections, listOfCluster } from '../diagnosis/listed-elections.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
-import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
+import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
 import { readable } from '../terminal/error-text.ts'
 import {

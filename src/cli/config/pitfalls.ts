@@ -1,5 +1,5 @@
 /** Warnings about settings that do not do what most users expect. */
-import { TWO_PEERS, TWO_VOTERS } from '../../backends/embedded/missing-quorum.ts'
+import { TWO_PEERS, TWO_VOTERS } from '../../embedded/drivers/embedded/missing-quorum.ts'
 import { isEmbedded } from '../../url/description.ts'
 import type { BackendDescription, EmbeddedDescription } from '../../url/description.ts'
 import { timingIn } from '../../url/embedded.ts'

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
-import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-view.ts'
+import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { bestView, refusalOfCandidates, reportOf } from './cluster-report.ts'
-import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
+import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts'
 
 function peerStatus(peer: string, given: Partial<PeerStatus>): PeerStatus {
   return {

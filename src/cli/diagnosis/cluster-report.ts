@@ -1,11 +1,11 @@
 /** One report of a cluster, merged from the answers of its peers. */
 import type { Guarantee } from '../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
-import { majoritySize } from '../../protocols/quorum/majority.ts'
-import type { PeerStatus } from '../../cluster/wire/messages.ts'
-import { ownProblem } from '../../cluster/wire/peer-problem.ts'
+import type { ClusterView, EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-view.ts'
+import { majoritySize } from '../../embedded/protocols/quorum/majority.ts'
+import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
+import { ownProblem } from '../../embedded/cluster/wire/peer-problem.ts'
 import { electionReports, electionsOf, type ElectionReport } from './election-reports.ts'
-import { unreachedWithoutData, wrongAddress } from '../../backends/embedded/connection-problems.ts'
+import { unreachedWithoutData, wrongAddress } from '../../embedded/drivers/embedded/connection-problems.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 
 export interface PeerReport {

@@ -1,9 +1,9 @@
 /** The elections of a cluster, merged from the answers of its peers. */
 import type { Guarantee } from '../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
-import type { ElectionStatus, PeerStatus } from '../../cluster/wire/messages.ts'
+import type { ClusterView, EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-view.ts'
+import type { ElectionStatus, PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { AdvisoryLeader, Leader } from '../../election/leader.ts'
-import { majoritySize } from '../../protocols/quorum/majority.ts'
+import { majoritySize } from '../../embedded/protocols/quorum/majority.ts'
 import { leaderJson, type LeaderJson } from './read-only-backend.ts'
 
 export interface ElectionReport {

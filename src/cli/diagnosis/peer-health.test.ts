@@ -1,5 +1,5 @@
 import { afterEach, expect, it } from 'vitest'
-import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { prometheusText } from '../../observability/prometheus-text.ts'
 import { PeerHealth } from './peer-health.ts'
 

@@ -3,12 +3,16 @@
  * other peer's list and describes the difference.
  */
 import type { Guarantee } from '../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend, StatusRequest } from '../../backends/embedded/cluster-view.ts'
-import type { EngineName } from '../../cluster/wire/refusals.ts'
-import { tcpClient } from '../../cluster/tcp/tcp-transport.ts'
-import { raftWire } from '../../cluster/wire/wire.ts'
+import type {
+  ClusterView,
+  EmbeddedBackend,
+  StatusRequest,
+} from '../../embedded/drivers/embedded/cluster-view.ts'
+import type { EngineName } from '../../embedded/cluster/wire/refusals.ts'
+import { tcpClient } from '../../embedded/cluster/tcp/tcp-transport.ts'
+import { raftWire } from '../../embedded/cluster/wire/wire.ts'
 import { systemClock } from '../../system/clock.ts'
-import { clusterIdOf, type ClusterId } from '../../backends/embedded/cluster-id.ts'
+import { clusterIdOf, type ClusterId } from '../../embedded/drivers/embedded/cluster-id.ts'
 import type { EmbeddedDescription } from '../../url/description.ts'
 
 type Peers = Readonly<Record<string, string>>

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import type { ClusterView } from '../../backends/embedded/cluster-view.ts'
+import type { ClusterView } from '../../embedded/drivers/embedded/cluster-view.ts'
 import { differenceOf } from './peer-lists.ts'
 import { peersCheck } from './peers.ts'
 import type { FailureKind } from '../../errors/kinds.ts'

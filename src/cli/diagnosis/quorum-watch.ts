@@ -1,10 +1,10 @@
 /** Explains why no candidate can be elected, by reporting which peers do not answer and why. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend } from '../../backends/embedded/cluster-view.ts'
-import { connectionProblems } from '../../backends/embedded/connection-problems.ts'
-import { missingQuorum } from '../../backends/embedded/missing-quorum.ts'
-import { mayBeDown } from '../../backends/embedded/refusals.ts'
-import { ownProblems } from '../../cluster/wire/peer-problem.ts'
+import type { ClusterView, EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-view.ts'
+import { connectionProblems } from '../../embedded/drivers/embedded/connection-problems.ts'
+import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts'
+import { mayBeDown } from '../../embedded/drivers/embedded/refusals.ts'
+import { ownProblems } from '../../embedded/cluster/wire/peer-problem.ts'
 import { statusOf } from './peer-lists.ts'
 
 export interface QuorumWatch {

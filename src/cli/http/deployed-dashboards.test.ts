@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, onTestFinished, test } from 'vitest'
 import { parse } from 'yaml'
-import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { NO_CONTROLS, controlsOf } from '../../jobs/controls.ts'
 import { jobMetrics } from '../../jobs/metrics.ts'
 import { recordOf } from '../../jobs/record.ts'

@@ -3,7 +3,7 @@
  * leader stops its work and releases the election itself, so the two never overlap.
  */
 import type { Backend, OperatorAnswer } from '../../contract/backend.ts'
-import type { PeerStatus } from '../../cluster/wire/messages.ts'
+import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { MandateError, createElection, isMandateError } from '../../index.ts'
 import type { Election, ElectionState, Leader } from '../../index.ts'
 import { timeLimit } from '../../waiting/within.ts'

@@ -1,6 +1,6 @@
 /** Bully peers with one session each, on a virtual clock. The test cuts and heals their network. */
-import { Heap } from '../../../src/protocols/heap.ts'
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
+import { Heap } from '../../../src/embedded/protocols/heap.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
 
 export interface WorldOptions {
   readonly peers: number

@@ -1,8 +1,8 @@
 /** Peers of the classic bully. Their events are kept in order. */
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
 import { BullyWorld, type WorldOptions, type WorldPeer } from './bully-world.ts'
-import { createClassic, type Classic } from '../../../src/protocols/bully/classic/state.ts'
-import { step } from '../../../src/protocols/bully/classic/step.ts'
+import { createClassic, type Classic } from '../../../src/embedded/protocols/bully/classic/state.ts'
+import { step } from '../../../src/embedded/protocols/bully/classic/step.ts'
 import type {
   ClassicEffect,
   ClassicInput,
@@ -10,7 +10,7 @@ import type {
   ClassicNews,
   ClassicRecord,
   Leadership,
-} from '../../../src/protocols/bully/classic/types.ts'
+} from '../../../src/embedded/protocols/bully/classic/types.ts'
 
 export interface ClassicWorldOptions extends WorldOptions {
   /** How long a superseded leader takes to stop. @default 5 */

@@ -1,7 +1,7 @@
 /** One bully peer that a test drives by hand. Its writes are durable at once. */
-import { createBully } from '../../../src/protocols/bully/create.ts'
-import type { Bully } from '../../../src/protocols/bully/state.ts'
-import { step } from '../../../src/protocols/bully/step.ts'
+import { createBully } from '../../../src/embedded/protocols/bully/create.ts'
+import type { Bully } from '../../../src/embedded/protocols/bully/state.ts'
+import { step } from '../../../src/embedded/protocols/bully/step.ts'
 import type {
   Ballot,
   BullyEffect,
@@ -13,7 +13,7 @@ import type {
   SessionNews,
   Candidate,
   VoterView,
-} from '../../../src/protocols/bully/types.ts'
+} from '../../../src/embedded/protocols/bully/types.ts'
 
 type Vote = Extract<BullyMessage, { type: 'vote' }>
 

@@ -6,10 +6,10 @@ import {
   sent,
   supportedSince,
   type Holder,
-} from '../../../src/protocols/support/holder.ts'
-import { createBully } from '../../../src/protocols/bully/create.ts'
-import type { Bully } from '../../../src/protocols/bully/state.ts'
-import { step } from '../../../src/protocols/bully/step.ts'
+} from '../../../src/embedded/protocols/support/holder.ts'
+import { createBully } from '../../../src/embedded/protocols/bully/create.ts'
+import type { Bully } from '../../../src/embedded/protocols/bully/state.ts'
+import { step } from '../../../src/embedded/protocols/bully/step.ts'
 import type {
   BullyEffect,
   BullyInput,
@@ -19,7 +19,7 @@ import type {
   Leadership,
   SessionFacts,
   SessionNews,
-} from '../../../src/protocols/bully/types.ts'
+} from '../../../src/embedded/protocols/bully/types.ts'
 import { BullyWorld, type WorldOptions, type WorldPeer } from './bully-world.ts'
 
 export interface SmallWorldOptions extends WorldOptions {

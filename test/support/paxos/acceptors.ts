@@ -4,7 +4,7 @@ import {
   stepAcceptor,
   stopAcceptor,
   type Acceptor,
-} from '../../../src/protocols/paxos/acceptor/acceptor.ts'
+} from '../../../src/embedded/protocols/paxos/acceptor/acceptor.ts'
 import type {
   AcceptorEffect,
   AcceptorInput,
@@ -12,7 +12,7 @@ import type {
   Owner,
   PaxosReply,
   PaxosRequest,
-} from '../../../src/protocols/paxos/types.ts'
+} from '../../../src/embedded/protocols/paxos/types.ts'
 
 export const acceptorNames = ['a', 'b', 'c'] as const
 export type AcceptorName = (typeof acceptorNames)[number]

@@ -10,11 +10,11 @@ import {
   type Moment,
   type Proposer,
   type ProposerEffect,
-} from '../../../src/protocols/paxos/proposer/proposer.ts'
-import { supportedSince } from '../../../src/protocols/support/holder.ts'
+} from '../../../src/embedded/protocols/paxos/proposer/proposer.ts'
+import { supportedSince } from '../../../src/embedded/protocols/support/holder.ts'
 import { holderValidityMs } from '../../../src/lease/deadline.ts'
-import type { Address, PaxosReply, PaxosRequest } from '../../../src/protocols/paxos/types.ts'
-import type { Round } from '../../../src/protocols/paxos/proposer/state.ts'
+import type { Address, PaxosReply, PaxosRequest } from '../../../src/embedded/protocols/paxos/types.ts'
+import type { Round } from '../../../src/embedded/protocols/paxos/proposer/state.ts'
 import { SeededRandom } from '../raft/seeded-random.ts'
 import {
   acceptorNames,

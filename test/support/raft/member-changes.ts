@@ -1,9 +1,9 @@
 /** Changes of the members that the random world asks for. */
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
-import { admission, changeObstacle, removalOf } from '../../../src/protocols/raft/members.ts'
-import { membersOf } from '../../../src/protocols/raft/state.ts'
-import type { Raft } from '../../../src/protocols/raft/state.ts'
-import type { Members } from '../../../src/protocols/raft/types.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
+import { admission, changeObstacle, removalOf } from '../../../src/embedded/protocols/raft/members.ts'
+import { membersOf } from '../../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../../src/embedded/protocols/raft/state.ts'
+import type { Members } from '../../../src/embedded/protocols/raft/types.ts'
 import type { SeededRandom } from './seeded-random.ts'
 import type { WorldPeer } from './world-peer.ts'
 

@@ -1,18 +1,18 @@
 /**
  * One peer without a world around it, brought into a state in one line, for tests that look at single steps.
  */
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
-import { otherVoters } from '../../../src/protocols/raft/members.ts'
-import { createRaft } from '../../../src/protocols/raft/state.ts'
-import type { Raft } from '../../../src/protocols/raft/state.ts'
-import { step } from '../../../src/protocols/raft/step.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
+import { otherVoters } from '../../../src/embedded/protocols/raft/members.ts'
+import { createRaft } from '../../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../../src/embedded/protocols/raft/state.ts'
+import { step } from '../../../src/embedded/protocols/raft/step.ts'
 import type {
   Entry,
   RaftEffect,
   RaftMessage,
   RaftOptions,
   RaftTimer,
-} from '../../../src/protocols/raft/types.ts'
+} from '../../../src/embedded/protocols/raft/types.ts'
 import { scriptedTiming } from './scenario-cluster.ts'
 
 export interface Beginning {

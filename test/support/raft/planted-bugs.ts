@@ -1,7 +1,7 @@
 /** Bugs planted around the Raft core, for tests of its checks: what finds none of them proves nothing. */
-import { termAt } from '../../../src/protocols/raft/log.ts'
-import { otherVoters } from '../../../src/protocols/raft/members.ts'
-import { step } from '../../../src/protocols/raft/step.ts'
+import { termAt } from '../../../src/embedded/protocols/raft/log.ts'
+import { otherVoters } from '../../../src/embedded/protocols/raft/members.ts'
+import { step } from '../../../src/embedded/protocols/raft/step.ts'
 import type { Step } from './scenario-cluster.ts'
 
 /** Known bugs of real implementations, planted around the core: the checks must see each of them. */

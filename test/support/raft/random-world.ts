@@ -3,10 +3,15 @@
  * crashes, false and true evidence. One seed decides everything. The real simulator runs the whole peer; this
  * one runs in milliseconds.
  */
-import { voteResult, voters as votersOf } from '../../../src/protocols/quorum/majority.ts'
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
-import { createRaft } from '../../../src/protocols/raft/state.ts'
-import type { RaftEffect, RaftInput, RaftMessage, RaftTimer } from '../../../src/protocols/raft/types.ts'
+import { voteResult, voters as votersOf } from '../../../src/embedded/protocols/quorum/majority.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
+import { createRaft } from '../../../src/embedded/protocols/raft/state.ts'
+import type {
+  RaftEffect,
+  RaftInput,
+  RaftMessage,
+  RaftTimer,
+} from '../../../src/embedded/protocols/raft/types.ts'
 import type { SafetyChecks } from '../../../simulator/core/raft-safety-checks.ts'
 import { SeededRandom } from './seeded-random.ts'
 import type { Step } from './scenario-cluster.ts'

@@ -2,10 +2,10 @@
  * A few peers, a wire and a disk each, under the hand of a script: nothing happens that was not asked for.
  * Used by the golden transcripts and by the tests that follow the paper.
  */
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
-import { createRaft } from '../../../src/protocols/raft/state.ts'
-import type { Raft } from '../../../src/protocols/raft/state.ts'
-import { step } from '../../../src/protocols/raft/step.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
+import { createRaft } from '../../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../../src/embedded/protocols/raft/state.ts'
+import { step } from '../../../src/embedded/protocols/raft/step.ts'
 import type {
   Entry,
   HardState,
@@ -13,7 +13,7 @@ import type {
   RaftInput,
   RaftMessage,
   RaftOptions,
-} from '../../../src/protocols/raft/types.ts'
+} from '../../../src/embedded/protocols/raft/types.ts'
 
 export interface Letter {
   readonly from: PeerId

@@ -4,11 +4,11 @@
  * unchanged.
  */
 import { MandateError } from '../../../src/errors.ts'
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
 import { ScriptedCluster } from './scenario-cluster.ts'
 import type { Letter } from './scenario-cluster.ts'
 import { formatEffect, formatMessage, formatState } from '../../../simulator/core/raft-transcript.ts'
-import type { RaftTimer } from '../../../src/protocols/raft/types.ts'
+import type { RaftTimer } from '../../../src/embedded/protocols/raft/types.ts'
 
 interface Stage {
   cluster: ScriptedCluster

@@ -1,14 +1,14 @@
 /** A peer of the random world: its state, its disk, and what is on the way to it. */
-import type { PeerId } from '../../../src/protocols/quorum/types.ts'
-import { createRaft } from '../../../src/protocols/raft/state.ts'
-import type { Raft } from '../../../src/protocols/raft/state.ts'
+import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
+import { createRaft } from '../../../src/embedded/protocols/raft/state.ts'
+import type { Raft } from '../../../src/embedded/protocols/raft/state.ts'
 import type {
   Entry,
   HardState,
   RaftEffect,
   RaftMessage,
   RaftTimer,
-} from '../../../src/protocols/raft/types.ts'
+} from '../../../src/embedded/protocols/raft/types.ts'
 import { scriptedTiming } from './scenario-cluster.ts'
 
 export interface Disk {

@@ -1,6 +1,6 @@
 /** Checks the peers of an embedded cluster. */
 import type { Guarantee } from '../../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
+import type { ClusterView, EmbeddedBackend } from '../../../embedded/drivers/embedded/cluster-view.ts'
 import { version } from '../../../version.ts'
 import { refusalOfCandidates, reportOf } from '../../diagnosis/cluster-report.ts'
 import type { PeerReport, StatusReport } from '../../diagnosis/cluster-report.ts'

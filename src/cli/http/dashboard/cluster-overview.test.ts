@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Guarantee } from '../../../contract/backend.ts'
-import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
+import type { ClusterView, EmbeddedBackend } from '../../../embedded/drivers/embedded/cluster-view.ts'
 import { ClusterOverview } from './cluster-overview.ts'
 
 test('without a quorum the leader of an election is unknown, and its leadership ends', () => {

@@ -1,7 +1,7 @@
 /** What the dashboard of a peer shows: its whole cluster. */
 import type { Guarantee } from '../../../contract/backend.ts'
 import { isFailureElection } from '../../../contract/failure-names.ts'
-import type { ClusterView, EmbeddedBackend } from '../../../backends/embedded/cluster-view.ts'
+import type { ClusterView, EmbeddedBackend } from '../../../embedded/drivers/embedded/cluster-view.ts'
 import { reportOf } from '../../diagnosis/cluster-report.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import { belongsToJobs, jobNamesIn } from '../../diagnosis/job-reports.ts'

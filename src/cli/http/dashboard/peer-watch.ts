@@ -1,6 +1,6 @@
 /** Polls the peers of an embedded cluster, but only while somebody has the dashboard open. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
-import type { ClusterView } from '../../../backends/embedded/cluster-view.ts'
+import type { ClusterView } from '../../../embedded/drivers/embedded/cluster-view.ts'
 import { reportOf } from '../../diagnosis/cluster-report.ts'
 import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import { hasStatus, watchQuorum } from '../../diagnosis/quorum-watch.ts'

@@ -1,0 +1,15 @@
+import { MandateError } from '../errors.ts'
+import type { CandidacyRequest, Exclusivity } from './backend.ts'
+
+/** The refusal of a candidate whose election already has the other mode. */
+export function otherExclusivity(
+  { election, exclusivity }: CandidacyRequest,
+  theirs: Exclusivity,
+): MandateError<'INVALID_OPTIONS'> {
+  return new MandateError(
+    'INVALID_OPTIONS',
+    `election ${JSON.stringify(election)} has exclusivity '${theirs}', this candidate asked for '${exclusivity}'; ` +
+      'give all candidates of one election the same exclusivity',
+    { option: 'exclusivity', value: exclusivity, expected: theirs },
+  )
+}

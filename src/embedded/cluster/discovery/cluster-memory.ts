@@ -1,0 +1,130 @@
+/** Remembers the last cluster that a replica or client has known, even after losing contact with it. */
+import { isNewer } from '../../protocols/raft/members.ts'
+import type { Clock } from '../../../seams/clock.ts'
+import type { Standing } from '../roster/roster-options.ts'
+import { replicasIn, type KnownCluster, type ShownReplica, type View } from '../wire/discovery-messages.ts'
+import { bestCluster, fateOf, updated, withGone, type Fate } from './known-cluster.ts'
+
+const MICROS = 1000
+/** Longer than an election takes with calm timing. */
+const OVERDUE_MS = 20_000
+
+interface MemoryOptions {
+  /** The name of the cluster. */
+  readonly cluster: string
+  readonly clock: Clock
+}
+
+export class ClusterMemory {
+  /** Set while this process runs a Raft peer, whose log is usually the best source. */
+  standing: Standing | undefined
+  readonly #options: MemoryOptions
+  #known: KnownCluster | null = null
+  #fate: Fate = { is: 'lost' }
+  #ledAt = 0
+  /** The storage ids of members that have said that they are gone for good. */
+  readonly #departed = new Set<string>()
+  /** The highest token floor of a known cluster, and when this process learned it. */
+  #floor = { token: 0, at: 0 }
+
+  constructor(options: MemoryOptions, known: KnownCluster | null) {
+    this.#options = options
+    if (known !== null) this.begin(known)
+  }
+
+  get known(): KnownCluster | null {
+    const remembered = this.#known
+    if (remembered === null) return null
+    const logged = this.standing?.members
+    const hasDeparted = ({ storageId }: { readonly storageId: string }): boolean =>
+      this.#departed.has(storageId)
+    if (logged === undefined || isNewer(remembered.version, logged.version))
+      return withGone(remembered, hasDeparted)
+    // Evidence from an outage is dropped when the outage is over.
+    const evidence =
+      this.standing?.hasLeader === true ? [] : remembered.members.filter(({ isGone }) => isGone)
+    return withGone(
+      { plan: remembered.plan, ...logged },
+      (member) => hasDeparted(member) || evidence.some(({ storageId }) => storageId === member.storageId),
+    )
+  }
+
+  /** The cluster's state as of the last search. It is also `lost` if no cluster is known. */
+  get fate(): Fate {
+    return this.standing?.hasLeader === true ? { is: 'led' } : this.#fate
+  }
+
+  /**
+   * An upper bound for the tokens of all known clusters, because none grants one every microsecond. A founder's clock
+   * may have been ahead of ours, so the time is also counted from its token floor.
+   */
+  get highestToken(): number {
+    const { clock } = this.#options
+    const counted = this.#floor.token + Math.floor(clock.monotonicMs() - this.#floor.at) * MICROS
+    return Math.max(Math.floor(clock.wallMs()) * MICROS - 1, this.#known === null ? 0 : counted)
+  }
+
+  begin(known: KnownCluster): void {
+    this.#remember(known)
+    this.#fate = { is: 'electing' }
+    this.#ledAt = this.#options.clock.monotonicMs()
+  }
+
+  /** Discards the conclusions of earlier searches, once this process's peer has a leader. */
+  settle(): void {
+    const { known } = this
+    if (known !== null) this.begin(known)
+  }
+
+  /**
+   * Updates the memory from a search. `self` is the local replica, which sticks to its own cluster if it is a member.
+   */
+  saw(view: View, self?: ShownReplica): Fate {
+    const own = this.known
+    const known =
+      own !== null && self?.isMember === true
+        ? updated(own, view)
+        : bestCluster(own, view, this.#options.cluster)
+    if (known === null) return this.#fate
+    this.#remember(known)
+    const others = replicasIn(view).map(({ replica }) => replica)
+    const isOverdue = this.#options.clock.monotonicMs() - this.#ledAt >= OVERDUE_MS
+    const logged = isOverdue ? this.standing?.members : undefined
+    return (this.#fate = fateOf(known, self === undefined ? others : [self, ...others], logged))
+  }
+
+  /** A member has stopped for good. */
+  departed(storageId: string): void {
+    if (this.known?.members.some((each) => each.storageId === storageId) === true)
+      this.#departed.add(storageId)
+  }
+
+  /** Records that this process has given up its log, in which the longest lease was `leaseMs`. */
+  left(storageId: string, leaseMs: number): void {
+    this.departed(storageId)
+    const { known } = this
+    this.#known = known && { ...known, longestLeaseMs: Math.max(known.longestLeaseMs, leaseMs) }
+    this.standing = undefined
+  }
+
+  /**
+   * Marks the missing members as gone at an operator's request. Returns false if the cluster is not waiting for any.
+   */
+  giveUpMissing(): boolean {
+    const { known, fate } = this
+    if (known === null || fate.is !== 'uncertain') return false
+    this.#known = withGone(known, ({ storageId }) =>
+      fate.missing.some((each) => each.storageId === storageId),
+    )
+    return true
+  }
+
+  #remember(known: KnownCluster): void {
+    const { tokenFloor } = known.plan
+    if (known.plan.id !== this.#known?.plan.id)
+      this.#floor = { token: Math.max(tokenFloor, this.highestToken), at: this.#options.clock.monotonicMs() }
+    this.#known = known
+    for (const storageId of this.#departed)
+      if (!known.members.some((each) => each.storageId === storageId)) this.#departed.delete(storageId)
+  }
+}

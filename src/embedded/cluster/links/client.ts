@@ -1,0 +1,265 @@
+/**
+ * A client of a cluster. It keeps a connection to one of the peers, in a random order. It changes to the next one if
+ * the connection breaks, or if the peer turns out to be cut off from the others.
+ */
+import { isMandateError, MandateError, messageOf, type MandateErrorCode, kindOf } from '../../../errors.ts'
+import { majoritySize } from '../../protocols/quorum/majority.ts'
+import type { Clock, Timer } from '../../../seams/clock.ts'
+import type { Random } from '../../../seams/random.ts'
+import type { Role } from '../../../seams/connector.ts'
+import type { ClientConnection, ConnectClient, ConnectRequest } from '../../../seams/transport.ts'
+import type { GatewayLink, GatewayLinkEvents } from '../wire/gateway-link.ts'
+import { exponentialMs } from '../../../waiting/back-off.ts'
+import { commonKind, type Problem } from '../../../errors/kinds.ts'
+
+export interface ClientOptions<FromHolder, ToHolder> {
+  /** The peers' addresses by id. A peer may move, so each attempt reads its address again. */
+  readonly peers: Readonly<Record<string, string>>
+  /** The client refuses peers of other clusters. If this is undefined, it accepts any cluster. */
+  readonly cluster: string | undefined
+  readonly role?: Role | undefined
+  readonly connect: ConnectClient<FromHolder, ToHolder>
+  readonly clock: Clock
+  readonly random: Random
+  /** Called with the reason for each peer after all of them have failed in a row. */
+  unreachable?(problems: readonly PeerProblem[]): void
+  /** Called when a peer reports that the members have changed. The callback should add them to `peers`. */
+  moved?(peers: Readonly<Record<string, string>>): void
+  /** Links that share a round continue at the peer where the last link ended. @default a new round */
+  readonly round?: PeerRound | undefined
+  /** The voters that a peer last reported, if any has. */
+  voters?(): readonly string[] | undefined
+}
+
+/** The order in which peers are tried. */
+export interface PeerRound {
+  /** The ids of the peers. */
+  order: readonly string[]
+  /** The index of the first peer that the next link dials. It moves on unless that peer has served a reader. */
+  position: number
+}
+
+export interface PeerProblem extends Problem {
+  readonly target: string
+  /** `BACKEND_UNAVAILABLE` means that the peer did not answer, or cannot serve anybody at the moment. */
+  readonly code: MandateErrorCode
+}
+
+/** The pause between two rounds over all peers, in ms. It doubles from the first value to the second, with jitter. */
+const backOffMs = [50, 1000] as const
+/**
+ * The shorter back-off for a candidate that has been connected, and may be leading. Peers that come back without data
+ * wait for its lease only if it connects within their first 600 ms (`blank-membership.ts`).
+ */
+const leaderBackOffMs = [50, 250] as const
+
+/** After a connection that lasted this long, in ms, the voters that its peer named are trusted for one dial. */
+const STEADY_MS = 3000
+/** With only one peer, `change()` waits this long for a message before it dials again, in ms. */
+const SILENT_MS = 1000
+
+export function connectAsClient<FromHolder, ToHolder>(
+  options: ClientOptions<FromHolder, ToHolder>,
+  events: GatewayLinkEvents<ToHolder>,
+): GatewayLink<FromHolder> {
+  const client = new Client(options, events)
+  client.start()
+  return client
+}
+
+class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
+  readonly host = null
+  readonly beats = false
+  readonly #options: ClientOptions<FromHolder, ToHolder>
+  readonly #events: GatewayLinkEvents<ToHolder>
+  readonly #round: PeerRound
+  /** The index of the peer to dial next. Each link has its own, because other links move a shared round. */
+  #position: number
+  #failedRounds = 0
+  #mayLead = false
+  #connectedMs = 0
+  #hasSkipped = false
+  #problems: PeerProblem[] = []
+  #connection: ClientConnection<FromHolder> | null = null
+  #timer: Timer | null = null
+  #silence: Timer | null = null
+  readonly #ended = new AbortController()
+
+  constructor(options: ClientOptions<FromHolder, ToHolder>, events: GatewayLinkEvents<ToHolder>) {
+    this.#options = options
+    this.#events = events
+    this.#round = options.round ?? { order: [], position: 0 }
+    this.#position = this.#round.position
+  }
+
+  start(): void {
+    this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
+  }
+
+  send(message: FromHolder): void {
+    this.#connection?.send(message)
+  }
+
+  change(reason: string): void {
+    const connection = this.#connection
+    if (connection === null) return
+    const leave = (): void => {
+      this.#lost(reason)
+      connection.close()
+    }
+    if (Object.keys(this.#options.peers).length > 1) return leave()
+    // A new connection helps only if this one is dead, as after a firewall has forgotten it.
+    const { clock } = this.#options
+    this.#silence ??= clock.setTimer(SILENT_MS, () => (this.#silence = clock.afterPoll(leave)))
+  }
+
+  served(): void {
+    if (this.#connection !== null) this.#round.position = this.#position - 1
+  }
+
+  close(): void {
+    this.#ended.abort()
+    this.#timer?.cancel()
+    this.#endSilence()
+    this.#connection?.close()
+    this.#connection = null
+  }
+
+  #endSilence(): void {
+    this.#silence?.cancel()
+    this.#silence = null
+  }
+
+  #dial(): void {
+    this.#followPeers()
+    const round = this.#round
+    const id = round.order[this.#position % round.order.length] as string
+    const address = this.#options.peers[id] as string
+    // Advance now, in case this link is closed before there is an answer.
+    round.position = ++this.#position
+    /** Set if the connection closes while it is being reported. */
+    let over = false
+    let connection: ClientConnection<FromHolder> | null = null
+    const dialled = this.#options.connect({
+      address,
+      cluster: this.#options.cluster,
+      role: this.#options.role,
+      signal: this.#ended.signal,
+      pace: this.#pace,
+      resolving: (isResolving) => this.#events.resolving?.(isResolving),
+      events: {
+        message: (message) => {
+          if (connection === null || connection !== this.#connection) return
+          this.#endSilence()
+          this.#events.message(message)
+        },
+        closed: (reason) => {
+          over = true
+          if (connection !== null && connection === this.#connection) this.#lost(reason)
+        },
+      },
+    })
+    dialled.then(
+      (made) => {
+        if (this.#ended.signal.aborted) return made.close()
+        if (over) return this.#failed(address, new Error('the connection closed immediately'))
+        connection = made
+        this.#connection = made
+        this.#connectedMs = this.#options.clock.monotonicMs()
+        this.#failedRounds = 0
+        this.#mayLead = this.#options.role === 'candidate'
+        this.#problems = []
+        if (made.peers !== undefined) this.#options.moved?.(made.peers)
+        this.#followPeers()
+        this.#position = round.order.indexOf(id) + 1
+        this.#events.up()
+      },
+      (error: unknown) => {
+        if (!this.#ended.signal.aborted) this.#failed(address, error)
+      },
+    )
+  }
+
+  get #pace(): ConnectRequest<ToHolder>['pace'] {
+    const { length } = this.#round.order
+    if (length === 1) return 'patient'
+    // This many peers may be dead, besides the one that was just lost, while a majority still runs.
+    const dead = length - majoritySize(length) - 1
+    return this.#mayLead && this.#failedRounds === 0 && this.#problems.length < dead ? 'hurried' : undefined
+  }
+
+  /** New peers come last, because some of them may not run yet. */
+  #followPeers(): void {
+    const { peers, random } = this.#options
+    const { order } = this.#round
+    const kept = order.filter((id) => Object.hasOwn(peers, id))
+    const added = Object.keys(peers).filter((id) => !order.includes(id))
+    this.#round.order = [...kept, ...shuffled(added, random)]
+  }
+
+  /**
+   * Skips removed peers, whose machines may be off, because dialling one could cost a leader its lease. It skips only
+   * every second time, because the client's list of voters may be outdated.
+   */
+  #skipRemoved(): void {
+    this.#followPeers()
+    const { order } = this.#round
+    const voters = this.#options.voters?.() ?? order
+    const others = order.slice(1).map((_, step) => order[(this.#position + step) % order.length]!)
+    const skipped = others.findIndex((id) => voters.includes(id))
+    if (skipped <= 0) return
+    this.#hasSkipped = !this.#hasSkipped
+    if (this.#hasSkipped) this.#position += skipped
+  }
+
+  #lost(reason: string): void {
+    this.#endSilence()
+    this.#connection = null
+    if (this.#options.clock.monotonicMs() - this.#connectedMs >= STEADY_MS) this.#skipRemoved()
+    this.#round.position = this.#position
+    this.#events.down(reason)
+    this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
+  }
+
+  #failed(target: string, error: unknown): void {
+    const reason = messageOf(error)
+    const code = isMandateError(error) ? error.code : 'BACKEND_UNAVAILABLE'
+    this.#problems.push({ target, reason, code, kind: kindOf(error) ?? 'unreachable' })
+    if (this.#problems.length < this.#round.order.length) {
+      this.#dial()
+      return
+    }
+    const problems = this.#problems
+    this.#problems = []
+    const refusals = problems.filter((each) => each.code === 'FORBIDDEN')
+    // Give up if a majority refuses the credentials. A client that may be leading gives up only if all peers do,
+    // because a silent one may still accept them.
+    if (refusals.length > (this.#mayLead ? problems.length - 1 : problems.length / 2)) {
+      const why = refusals[0]!.reason
+      this.close()
+      return this.#events.gone(new MandateError('FORBIDDEN', why, { reason: why }))
+    }
+    this.#options.unreachable?.(problems)
+    this.#events.down(
+      `no peer answers (${problems.map(({ target: peer, reason: why }) => `${peer}: ${why}`).join('; ')})`,
+      commonKind(problems),
+    )
+    // The callback may have closed this client.
+    if (this.#ended.signal.aborted) return
+    const [min, max] = this.#mayLead ? leaderBackOffMs : backOffMs
+    const delayMs = exponentialMs(this.#failedRounds + 1, min, max) * (0.5 + this.#options.random.next())
+    this.#failedRounds++
+    this.#timer = this.#options.clock.setTimer(delayMs, () => this.#dial())
+  }
+}
+
+function shuffled(items: readonly string[], random: Random): string[] {
+  const order = [...items]
+  for (let i = order.length - 1; i > 0; i--) {
+    const j = Math.floor(random.next() * (i + 1))
+    const swap = order[i] as string
+    order[i] = order[j] as string
+    order[j] = swap
+  }
+  return order
+}

@@ -1,0 +1,29 @@
+/** Decides what the other end of a connection may do, by its credentials. */
+import { roles, type Connection, type Role } from '../../../seams/connector.ts'
+import type { ErrorReply } from '../wire/messages.ts'
+import type { Problem } from '../../../errors/kinds.ts'
+
+/**
+ * Explains why the other end is not the peer `id`. Returns undefined if it is, or if connections are not authenticated.
+ */
+export function strangerProblem(
+  identity: Connection['identity'],
+  id: string,
+  address: string,
+): Problem | undefined {
+  if (identity === undefined) return undefined
+  if (typeof identity === 'string') return { kind: 'credentials', reason: identity }
+  if (identity.role === 'peer' && identity.isPeer(id, address)) return undefined
+  const reason = `the credentials of '${identity.name}' are not those of peer '${id}'; use a certificate that names '${id}' or its host, and has no role as its OU`
+  return { kind: 'peer-identity', reason }
+}
+
+export function mayActAs(identity: Connection['identity'], role: Role): boolean {
+  if (identity === undefined) return true
+  return typeof identity !== 'string' && roles.indexOf(identity.role) >= roles.indexOf(role)
+}
+
+export function forbidden(role: Role): ErrorReply {
+  const reason = `these credentials do not allow the role '${role}'; use a certificate or key that has this role`
+  return { code: 'FORBIDDEN', message: reason, details: { reason } }
+}

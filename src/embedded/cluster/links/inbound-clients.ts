@@ -1,0 +1,97 @@
+/** The connections of clients: sessions, observers and operators outside of this process. */
+import { MandateError } from '../../../errors.ts'
+import type { Connection, Frame, Role } from '../../../seams/connector.ts'
+import type { ClientId, TransportEvents } from '../../../seams/transport.ts'
+import type { Membership } from '../membership/membership.ts'
+import type { ErrorReply } from '../wire/messages.ts'
+import { maxClientBytes, maxGatewayBytes } from '../tcp/frame.ts'
+import type { Wire } from '../wire/wire.ts'
+import { messageIn } from './handshake.ts'
+import { forbidden, mayActAs } from './identity.ts'
+import type { LinkFailures } from './link-failures.ts'
+import { unavailableReply } from '../wire/error-reply.ts'
+
+export interface InboundClientsOptions<FromHolder, ToHolder> {
+  readonly self: string
+  readonly maxClients: number
+  readonly membership: Pick<Membership, 'isShutOut' | 'problem' | 'hasMovedPeers'> | undefined
+  readonly wire: Pick<Wire<never, FromHolder, ToHolder>, 'fromHolders' | 'toHolders' | 'roleFor'>
+  readonly failures: LinkFailures
+  readonly welcome: () => Frame
+  /** Undefined once the peer is closed. */
+  readonly events: () => Pick<TransportEvents<never, FromHolder>, 'clientMessage' | 'clientGone'> | undefined
+}
+
+const TOO_OLD = 'a client of version 0.1.0 cannot lead after a change of members: upgrade it'
+
+export class InboundClients<FromHolder, ToHolder> {
+  readonly #options: InboundClientsOptions<FromHolder, ToHolder>
+  readonly #connections = new Map<ClientId, Connection>()
+  #lastClient = 0
+
+  constructor(options: InboundClientsOptions<FromHolder, ToHolder>) {
+    this.#options = options
+  }
+
+  /** Welcomes the client, or returns the reason for refusing it. */
+  accept(connection: Connection, role: Role): ErrorReply | undefined {
+    const { self, maxClients: max, membership, wire, failures, welcome, events } = this.#options
+    if (!mayActAs(connection.identity, role)) return forbidden(role)
+    if (membership?.isShutOut === true) return unavailableReply(self, membership.problem)
+    if (this.#connections.size >= max) {
+      const message = `peer '${self}' serves ${max} clients already; connect to another peer`
+      return { code: 'LIMIT_EXCEEDED', message, details: { limit: 'clients', value: max + 1, max } }
+    }
+    this.#lastClient += 1
+    const client = this.#lastClient
+    this.#connections.set(client, connection)
+    connection.send(welcome())
+    connection.handOver(
+      {
+        closed: (reason, garbage) => {
+          if (garbage) failures.garbage('frames of a client', `${connection.remote}: ${reason}`)
+          if (this.#connections.delete(client)) events()?.clientGone(client)
+        },
+        frame: (frame) => {
+          const message = wire.fromHolders.decode(messageIn(frame))
+          // A message may need a higher role than the hello named.
+          const needed = wire.roleFor(message)
+          if (!mayActAs(connection.identity, needed)) {
+            const reason = forbidden(needed).message
+            throw new MandateError('PROTOCOL_ERROR', reason, { reason })
+          }
+          // Only a 0.1.0 candidate names no role. It counts a majority of its own list rather than of the current
+          // voters, so drop its messages. Keep its connection, because it would redial without a pause.
+          if (role === 'observer' && needed === 'candidate' && membership?.hasMovedPeers === true)
+            return failures.garbage('frames of a client', `${connection.remote}: ${TOO_OLD}`)
+          events()?.clientMessage(client, message)
+        },
+      },
+      maxClientBytes,
+    )
+    return undefined
+  }
+
+  send(client: ClientId, message: ToHolder): void {
+    const { wire, failures } = this.#options
+    const connection = this.#connections.get(client)
+    if (connection === undefined) return failures.dropped()
+    const payload = wire.toHolders.encode(message)
+    if (payload.length > maxGatewayBytes)
+      return failures.tooLarge('an answer to a client', payload.length, maxGatewayBytes)
+    if (!connection.send({ type: 'message', payload })) failures.dropped()
+  }
+
+  /** Disconnects all clients, which then reconnect and repeat their requests. */
+  disconnect(): void {
+    const clients = [...this.#connections.keys()]
+    this.close()
+    for (const client of clients) this.#options.events()?.clientGone(client)
+  }
+
+  /** Sends what is queued, and ends every connection. */
+  close(): void {
+    for (const connection of this.#connections.values()) connection.end()
+    this.#connections.clear()
+  }
+}

@@ -1,0 +1,261 @@
+/**
+ * Decides which processes may act as the other peers, and holds the connections on which they send to this one.
+ * Admission depends on a peer's data directory (`admission.ts`) and on its cluster (`../membership/membership.ts`).
+ * Both are checked whichever side dials.
+ */
+import type { Clock } from '../../../seams/clock.ts'
+import type { Connection, Frame } from '../../../seams/connector.ts'
+import type { ProcessIdentity } from '../../../seams/storage.ts'
+import type { Lane, TransportEvents } from '../../../seams/transport.ts'
+import type { ShownMembership } from '../wire/founding.ts'
+import { dialledFrom, type AddressBook } from '../roster/address-book.ts'
+import type { Membership } from '../membership/membership.ts'
+import type { ErrorReply, PeerRecord } from '../wire/messages.ts'
+import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
+import type { Wire } from '../wire/wire.ts'
+import { PeerIdentities } from './admission.ts'
+import { messageIn, peerHello, welcomeOf, type PeerHello, type Welcome } from './handshake.ts'
+import { strangerProblem } from './identity.ts'
+import type { LinkFailures } from './link-failures.ts'
+import { RESTARTED } from './peer-link.ts'
+import { Receipts } from './receipts.ts'
+import { ShownStarts } from './starts.ts'
+import type { Problem } from '../../../errors/kinds.ts'
+import { unavailableReply } from '../wire/error-reply.ts'
+
+/** The most connections from one peer, allowing for its two lanes and for replaced ones that are not closed yet. */
+const MAX_INBOUND = 8
+
+/** The identity is that of `storage.open()`. */
+export interface InboundPeersOptions extends ProcessIdentity {
+  readonly self: string
+  readonly cluster: string
+  /** The other peers as they were admitted before this process started. */
+  readonly remembered?: readonly PeerRecord[] | undefined
+  /** Called when a process of another peer is admitted for the first time. */
+  readonly remember?: ((record: PeerRecord) => void) | undefined
+  /** If absent, this peer takes part from the start. */
+  readonly membership?: Membership | undefined
+  /** Set in a discovered cluster, whose replicas tell each other where they listen. */
+  readonly discovery?: { readonly book: AddressBook; ownAddress(): string } | undefined
+  /** Every peer's `host:port`, by id. It is read again for each connection. */
+  readonly peers: Readonly<Record<string, string>>
+  /** A running process sends at least this often. */
+  readonly heartbeatMs: number
+  readonly clock: Clock
+}
+
+export interface InboundPeersParts<ToPeer> {
+  readonly wire: Pick<Wire<ToPeer, never, never>, 'engine' | 'peers'>
+  readonly failures: LinkFailures
+  /** Process `run` of the peer has connected, or has shown a change. */
+  readonly seen: (peer: string, run: string) => void
+  /** Undefined once this peer is closed. */
+  readonly events: () => Pick<TransportEvents<ToPeer, never>, 'peerMessage'> | undefined
+}
+
+export class InboundPeers<ToPeer> {
+  readonly #options: InboundPeersOptions
+  readonly #parts: InboundPeersParts<ToPeer>
+  readonly #starts: ShownStarts
+  /** The last process of each peer that reported a different founding. */
+  readonly #otherRuns = new Map<string, string>()
+  readonly #identities: PeerIdentities
+  /** False if the members differ from those that this process was started with. */
+  areListed = true
+  /** Each peer's connections, oldest first. */
+  readonly #connections = new Map<string, Map<Connection, Receipts>>()
+
+  constructor(options: InboundPeersOptions, parts: InboundPeersParts<ToPeer>) {
+    const { remembered = [], remember = () => undefined, heartbeatMs } = options
+    this.#options = options
+    this.#parts = parts
+    this.#starts = new ShownStarts(options)
+    this.#identities = new PeerIdentities(remembered, remember, heartbeatMs)
+  }
+
+  /** The first frame to a peer that this one dials. */
+  hello(to: string, lane: Lane): Frame {
+    const { self: from, cluster, discovery } = this.#options
+    const { engine } = this.#parts.wire
+    const seen = this.#identities.seen(to)
+    return peerHello({
+      engine,
+      cluster,
+      from,
+      to,
+      lane,
+      seen,
+      ...(discovery && { address: discovery.ownAddress() }),
+      ...this.#membershipShown,
+      ...this.#starts.shownTo(to),
+    })
+  }
+
+  /** Builds the answer to a hello. `to` is null for a client. For `replaces`, see `ShownMembership`. */
+  welcome(to: string | null, replaces = false): Frame {
+    const { self: peer, cluster, peers, discovery } = this.#options
+    const { membership } = to === null ? {} : this.#membershipShown
+    const shown = membership && { membership: replaces ? { ...membership, replaces } : membership }
+    const today = to === null && !this.areListed ? { peers: discovery?.book.gateways ?? peers } : {}
+    return welcomeOf({ peer, cluster, ...shown, ...today, ...this.#starts.shownTo(to) })
+  }
+
+  get #membershipShown(): { readonly membership?: ShownMembership } {
+    const { membership } = this.#options
+    return membership === undefined ? {} : { membership: membership.shown }
+  }
+
+  /** Returns why the process that answered at `address` may not act as `peer`, or undefined if it may. */
+  objection(peer: string, address: string, welcome: Welcome): Problem | undefined {
+    const { cluster } = this.#options
+    if (welcome.cluster !== cluster)
+      return {
+        kind: 'other-cluster',
+        reason: `cluster id at ${address} is '${welcome.cluster}', ours is '${cluster}'`,
+      }
+    if (welcome.peer !== peer)
+      return { kind: 'wrong-address', reason: `peer '${welcome.peer}' answers at ${address}, not '${peer}'` }
+    return this.#admit(peer, welcome, true)
+  }
+
+  /** Welcomes the peer, or returns the reason for refusing it. */
+  accept(hello: PeerHello, connection: Connection): ErrorReply | undefined {
+    const { from, lane } = hello
+    const { self, membership, peers } = this.#options
+    // A member that is not in the list of a blank peer shows its address, which its certificate must name.
+    const stranger = strangerProblem(
+      connection.identity,
+      from,
+      peers[from] || hello.membership?.address || '',
+    )
+    if (stranger !== undefined) {
+      const { kind, reason } = stranger
+      return { code: 'UNAUTHORIZED', kind, message: reason, details: { reason } }
+    }
+    this.#starts.asked(from, hello.seen)
+    const isNews = membership?.isNews(from, hello) === true
+    const wasBlank = membership?.founding === null
+    if (membership?.letsReplace(from, hello, this.#known(from)) === true) {
+      // The peer takes part once enough members have given this answer, and then connects again.
+      connection.send(this.welcome(from, true))
+      connection.end()
+      return undefined
+    }
+    if (hello.membership?.founding === null && membership?.isVoter === false) {
+      const waits: Problem = { kind: 'peer-not-ready', reason: `peer '${self}' does not vote yet` }
+      return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
+    }
+    const objection = this.#admit(from, hello, false)
+    // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
+    if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
+    if (wasBlank) return unavailableReply(self, membership.problem)
+    if (objection === RESTARTED) return unavailableReply(self, objection)
+    if (objection !== undefined)
+      return { code: 'DUPLICATE_ID', kind: objection.kind, message: objection.reason, details: { id: from } }
+    // Earlier connections of the same process stay open, because messages on them still count.
+    this.#keepNewest(from, MAX_INBOUND - 1)
+    this.#receive(from, lane, connection)
+    this.#options.discovery?.book.greetedBy(
+      from,
+      hello.address && dialledFrom(connection.remote, hello.address),
+    )
+    this.#parts.seen(from, hello.run)
+    return undefined
+  }
+
+  /**
+   * Whether a process has another founding. True only once per process, so that a stray one cannot keep breaking the
+   * link to the real peer.
+   */
+  #isNewOfOtherFounding({ from, run, membership }: PeerHello): boolean {
+    const other = membership?.founding?.id
+    if (other === undefined || other === this.#options.membership?.founding?.id) return false
+    if (this.#otherRuns.get(from) === run || this.#known(from).isLive) return false
+    this.#otherRuns.set(from, run)
+    return true
+  }
+
+  #receive(from: string, lane: Lane, connection: Connection): void {
+    const { clock } = this.#options
+    const { wire, failures, events } = this.#parts
+    const connections = this.#connections.get(from) ?? new Map<Connection, Receipts>()
+    const receipts = new Receipts(clock, (frame) => connection.send(frame))
+    this.#connections.set(from, connections.set(connection, receipts))
+    connection.send(this.welcome(from))
+    connection.handOver(
+      {
+        closed: (reason, garbage) => {
+          receipts.stop()
+          connections.delete(connection)
+          if (garbage) failures.garbage(`frames of peer ${from}`, reason)
+        },
+        frame: (frame) => {
+          const received = wire.peers.decode(messageIn(frame))
+          if (lane === 'urgent') receipts.received()
+          this.#identities.heard(from, clock.monotonicMs())
+          events()?.peerMessage(from, received)
+        },
+      },
+      lane === 'bulk' ? maxBulkBytes : maxUrgentBytes,
+    )
+  }
+
+  /**
+   * Returns why the process may not act as `peer`, or undefined if it may. `letsIn` means that it has accepted this
+   * one.
+   */
+  #admit(peer: string, shown: Welcome | PeerHello, letsIn: boolean): Problem | undefined {
+    const objection = this.#options.membership?.met(peer, shown, { ...this.#known(peer), letsIn })
+    if (objection !== undefined) return { kind: 'peer-not-ready', reason: objection }
+    const now = this.#options.clock.monotonicMs()
+    const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
+    if (admission.is === 'overtaken') return RESTARTED
+    if (admission.is === 'refused') return { kind: admission.kind, reason: admission.message }
+    this.#identities.heard(peer, now)
+    // Close the earlier process's connections, or its messages would be attributed to the new one.
+    if (admission.is === 'new') this.#keepNewest(peer, 0)
+    return undefined
+  }
+
+  #known(peer: string): { readonly known: string | undefined; readonly isLive: boolean } {
+    const now = this.#options.clock.monotonicMs()
+    return {
+      known: this.#identities.storageOf(peer),
+      isLive: this.#identities.isLive(peer, now, this.isConnected(peer)),
+    }
+  }
+
+  isConnected(peer: string): boolean {
+    return (this.#connections.get(peer)?.size ?? 0) > 0
+  }
+
+  #keepNewest(peer: string, count: number): void {
+    const connections = this.#connections.get(peer) ?? new Map<Connection, Receipts>()
+    for (const [connection, receipts] of [...connections].slice(0, Math.max(0, connections.size - count))) {
+      connections.delete(connection)
+      receipts.stop()
+      connection.destroy()
+    }
+  }
+
+  /** Whether the peer has ever been admitted, even before this process started. */
+  wasLetIn(peer: string): boolean {
+    return this.#identities.storageOf(peer) !== undefined
+  }
+
+  /** Disconnects the peer `only`, or all peers if it is omitted. They then reconnect. */
+  disconnect(only?: string): void {
+    for (const peer of only === undefined ? this.#connections.keys() : [only]) this.#keepNewest(peer, 0)
+  }
+
+  /** Sends what is queued, and ends every connection. */
+  close(): void {
+    for (const connections of this.#connections.values())
+      for (const [connection, receipts] of connections) {
+        receipts.stop()
+        connection.end()
+      }
+    this.#connections.clear()
+  }
+}

@@ -1,0 +1,286 @@
+/**
+ * The `Transport` over any `Connector`. Messages go one way on each link: every peer dials every other, and receives on the
+ * connections that the others dialled. Clients use the same port.
+ */
+import { MandateError } from '../../../errors.ts'
+import type { Timer } from '../../../seams/clock.ts'
+import type { Connector } from '../../../seams/connector.ts'
+import type { Random } from '../../../seams/random.ts'
+import type { ClientId, Lane, Transport, TransportEvents } from '../../../seams/transport.ts'
+import type { ErrorReply, GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
+import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
+import type { Wire } from '../wire/wire.ts'
+import { type Rival, runningClusterIn } from '../wire/refusals.ts'
+import { InboundClients } from './inbound-clients.ts'
+import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
+import { LinkFailures, type LinkCounts, type ReportedFailure } from './link-failures.ts'
+import { busyMsOf } from './handshake-timeout.ts'
+import { PeerLink } from './peer-link.ts'
+import { PeerListener, type AnswerQuestion } from './listener.ts'
+import type { FailureKind } from '../../../errors/kinds.ts'
+import { toError } from '../wire/error-reply.ts'
+
+const SILENCE_CHECK_MS = 1000
+const DEFAULT_MAX_CLIENTS = 10_000
+
+export interface PeerTransportOptions extends InboundPeersOptions {
+  /** Answers replicas that look for each other. Not set if the list of peers is fixed. */
+  readonly asked?: AnswerQuestion | undefined
+  /** Whether this other id may be that of our cluster, whose list of peers has grown. */
+  readonly mayBeOwn?: ((cluster: string) => boolean) | undefined
+  /** Called when this peer has no data, and such a cluster runs. */
+  readonly foundOwn?: ((cluster: string) => void) | undefined
+  readonly listen: string
+  /** @default 10000 */
+  readonly maxClients?: number | undefined
+  readonly random: Random
+  readonly connector: Connector
+  report(failure: ReportedFailure): void
+}
+
+export interface PeerTransport<
+  ToPeer = PeerMessage,
+  FromHolder = HolderMessage,
+  ToHolder = GatewayMessage,
+> extends Transport<ToPeer, FromHolder, ToHolder> {
+  /** Where it listens, once started. */
+  readonly address: string
+  readonly counts: Readonly<LinkCounts>
+}
+
+/** @throws INVALID_OPTIONS for an invalid address, NOT_A_PEER if `self` is not among the peers */
+export function peerTransport<ToPeer, FromHolder, ToHolder>(
+  wire: Wire<ToPeer, FromHolder, ToHolder>,
+  options: PeerTransportOptions,
+): PeerTransport<ToPeer, FromHolder, ToHolder> {
+  return new LinkedTransport(wire, options)
+}
+
+class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToPeer, FromHolder, ToHolder> {
+  readonly #wire: Wire<ToPeer, FromHolder, ToHolder>
+  readonly #options: PeerTransportOptions
+  readonly #failures: LinkFailures
+  readonly #links = new Map<string, PeerLink>()
+  readonly #listener: PeerListener
+  readonly #peers: InboundPeers<ToPeer>
+  readonly #clients: InboundClients<FromHolder, ToHolder>
+  #events: TransportEvents<ToPeer, FromHolder> | undefined
+  #silenceCheck: Timer | undefined
+  #closing: Promise<void> | undefined
+
+  constructor(wire: Wire<ToPeer, FromHolder, ToHolder>, options: PeerTransportOptions) {
+    const { self, cluster, peers, clock, connector, maxClients = DEFAULT_MAX_CLIENTS } = options
+    const ids = Object.keys(peers)
+    if (!ids.includes(self)) {
+      throw new MandateError('NOT_A_PEER', `'${self}' is not one of the peers ${ids.join(', ')}`, {
+        id: self,
+        peers: ids,
+      })
+    }
+    this.#wire = wire
+    this.#options = options
+    const failures = new LinkFailures(clock, (failure) => {
+      if (this.#closing === undefined) options.report(failure)
+    })
+    const events = (): TransportEvents<ToPeer, FromHolder> | undefined => this.#openEvents
+    this.#failures = failures
+    this.#peers = new InboundPeers(options, {
+      wire,
+      failures,
+      events,
+      seen: (peer, run) => this.#links.get(peer)?.seen(run),
+    })
+    this.#clients = new InboundClients({
+      self,
+      maxClients,
+      membership: options.membership,
+      wire,
+      failures,
+      events,
+      welcome: () => this.#peers.welcome(null),
+    })
+    this.#listener = new PeerListener({
+      listen: options.listen,
+      connector,
+      greeter: {
+        engine: wire.engine,
+        self,
+        cluster,
+        get peers() {
+          return Object.keys(peers)
+        },
+        isOpen: options.discovery !== undefined,
+        wasPeer: (id) => this.#peers.wasLetIn(id),
+        isMember: () => options.membership?.founding !== null,
+        isBehind: (shown) => options.membership?.isBehind(shown) === true,
+      },
+      clock,
+      events: {
+        peer: (hello, connection) => this.#peers.accept(hello, connection),
+        client: (connection, role) => this.#clients.accept(connection, role),
+        asked: options.asked,
+        recover: () => options.membership?.recover(),
+        rival: (rival) => this.#met(rival),
+        turnedAway: (remote, error) => {
+          // The other side learns our id from this refusal, and connects again.
+          const isLearning =
+            error.code === 'CLUSTER_MISMATCH' &&
+            options.mayBeOwn?.(String(error.details?.['expected'])) === true
+          if (!isLearning) failures.turnedAway(remote, error)
+        },
+        failed: (error) => failures.report('accepting connections', error),
+      },
+    })
+    for (const [peer, address] of Object.entries(peers))
+      if (peer !== self) this.#links.set(peer, this.#linkTo(peer, address))
+  }
+
+  get counts(): Readonly<LinkCounts> {
+    return this.#failures.counts
+  }
+
+  get address(): string {
+    return this.#listener.address
+  }
+
+  async start(events: TransportEvents<ToPeer, FromHolder>): Promise<void> {
+    this.#events = events
+    await this.#listener.start()
+    // `close` may have been called while the listener started.
+    if (this.#closing !== undefined) return
+    for (const link of this.#links.values()) link.start()
+    this.#watchSilence()
+  }
+
+  send(to: string, message: ToPeer, lane: Lane): void {
+    const link = this.#links.get(to)
+    if (link === undefined || !link.up) return this.#failures.dropped()
+    const payload = this.#wire.peers.encode(message)
+    if (payload.length > maxBulkBytes)
+      return this.#failures.tooLarge(`a message to ${to}`, payload.length, maxBulkBytes)
+    const fitting = payload.length > maxUrgentBytes ? 'bulk' : lane
+    if (!link.send({ type: 'message', payload }, fitting, this.#wire.supersedes(message)))
+      this.#failures.dropped()
+  }
+
+  sendToClient(client: ClientId, message: ToHolder): void {
+    this.#clients.send(client, message)
+  }
+
+  problem(peer: string): string | undefined {
+    return this.#links.get(peer)?.problem?.reason
+  }
+
+  problemKind(peer: string): FailureKind | undefined {
+    return this.#links.get(peer)?.problem?.kind
+  }
+
+  receivesFrom(peer: string): boolean {
+    return this.#peers.isConnected(peer)
+  }
+
+  followPeers(): void {
+    const { self, peers } = this.#options
+    this.#peers.areListed = false
+    for (const [peer, link] of this.#links) {
+      if (peers[peer] !== undefined) continue
+      this.#links.delete(peer)
+      link.close(() => undefined)
+      this.#peers.disconnect(peer)
+    }
+    for (const [peer, address] of Object.entries(peers)) {
+      // The address is unknown if only the lists of other peers have it.
+      if (peer === self || address === '' || this.#links.has(peer)) continue
+      const link = this.#linkTo(peer, address)
+      this.#links.set(peer, link)
+      if (this.#silenceCheck !== undefined) link.start()
+    }
+  }
+
+  disconnectClients(): void {
+    this.#clients.disconnect()
+  }
+
+  reconnect(): void {
+    if (this.#closing !== undefined) return
+    this.#peers.disconnect()
+    this.#clients.disconnect()
+    for (const link of this.#links.values()) link.reconnect()
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#end()
+    return this.#closing
+  }
+
+  async #end(): Promise<void> {
+    this.#silenceCheck?.cancel()
+    // The listener closes first. A peer that dials again when its link ends is refused, and knows that this peer is gone.
+    const closed = this.#listener.close()
+    const gone = [...this.#links.values()].map((link) => new Promise<void>((resolve) => link.close(resolve)))
+    this.#peers.close()
+    this.#clients.close()
+    await Promise.all([...gone, closed])
+  }
+
+  /** Undefined once `close` has been called, so that no event follows it. */
+  get #openEvents(): TransportEvents<ToPeer, FromHolder> | undefined {
+    return this.#closing === undefined ? this.#events : undefined
+  }
+
+  #linkTo(peer: string, address: string): PeerLink {
+    const { self, connector, clock, random, peers, heartbeatMs } = this.#options
+    return new PeerLink({
+      peer,
+      connector,
+      clock,
+      random,
+      busyMs: busyMsOf(heartbeatMs),
+      get address() {
+        return peers[peer] ?? address
+      },
+      hello: (lane) => this.#peers.hello(peer, lane),
+      objection: (welcome) => this.#peers.objection(peer, address, welcome),
+      events: {
+        up: (welcome) => this.#openEvents?.peerUp(peer, welcome.incarnation),
+        down: (reason) => this.#openEvents?.peerDown(peer, reason),
+        refused: () => this.#openEvents?.peerRefused(peer),
+        rejected: ({ kind, reason, error }) => {
+          if (error?.code === 'NOT_A_PEER' && error.details?.['id'] === self)
+            this.#options.membership?.blank.refused()
+          const running = error && runningClusterIn(error)
+          if (running !== undefined) this.#options.membership?.blank.metOtherCluster()
+          if (error?.details?.['isUnlisted'] === true) this.#met({ id: peer, hasData: false })
+          if (this.#isFounding(error)) return
+          const { membership, mayBeOwn, foundOwn } = this.#options
+          if (running !== undefined && membership?.founding === null && mayBeOwn?.(running) === true)
+            return foundOwn?.(running)
+          this.#failures.report(
+            `connection to ${peer}`,
+            toError(error ?? { code: 'PROTOCOL_ERROR', kind, message: reason }),
+          )
+        },
+      },
+    })
+  }
+
+  #met(rival: Rival): void {
+    // Replicas with `discover` agree on their cluster before they begin it.
+    if (this.#options.asked === undefined) this.#options.membership?.blank.metRival(rival)
+  }
+
+  /** While one of two peers is blank, they disconnect after each handshake. That is not a failure. */
+  #isFounding(error: ErrorReply | undefined): boolean {
+    return error === undefined
+      ? this.#options.membership?.founding === null
+      : error.code === 'BACKEND_UNAVAILABLE'
+  }
+
+  /** Periodically replaces the connections of each link that seems stuck. */
+  #watchSilence(): void {
+    this.#silenceCheck = this.#options.clock.setTimer(SILENCE_CHECK_MS, () => {
+      for (const link of this.#links.values()) if (link.isSilent) link.refresh()
+      this.#watchSilence()
+    })
+  }
+}

@@ -1,0 +1,25 @@
+/** Chooses the lane for each message of a turn. */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Lane } from '../../../seams/transport.ts'
+
+/**
+ * How many messages per turn and peer use the urgent lane. A turn about thousands of elections produces far more, and a
+ * full urgent lane closes the connection, because it looks as if the peer had stopped reading.
+ */
+const urgentAtOnce = 4
+
+export class Lanes {
+  readonly #messages = new Map<PeerId, number>()
+
+  /** The lane for the next message to this peer. Messages of one turn never overtake each other. */
+  next(to: PeerId): Lane {
+    const messages = (this.#messages.get(to) ?? 0) + 1
+    this.#messages.set(to, messages)
+    return messages > urgentAtOnce ? 'bulk' : 'urgent'
+  }
+
+  /** Called at the end of a turn. */
+  settle(): void {
+    this.#messages.clear()
+  }
+}

@@ -1,0 +1,293 @@
+/**
+ * Decides whether this peer may vote. Peers that have lost their data must not elect a second leader while the first is
+ * alive. Every cluster therefore begins with a founding, or bootstrap, and a peer without data is blank until it takes
+ * part in one (`blank-membership.ts`). `src/embedded/cluster/membership/README.md` explains the rules.
+ *
+ * 1. Only peers of the same founding work together. A data directory takes part in just one founding, once.
+ * 2. If the members know a blank peer, an engine that can replace members admits it immediately (`letsReplace`).
+ *    Otherwise the members become blank too, and all bootstrap a new cluster together, at most once a minute.
+ * 3. Members become blank immediately if so many others are lost that they can never form a majority again. If they
+ *    merely lack a majority, they do so after a while in contact with a peer that cannot join them, because nobody else
+ *    may ever come back.
+ * 4. A member becomes blank immediately if it sees that the cluster has been reinitialized since. A majority of old
+ *    directories could otherwise elect a second leader, with lower tokens than the new cluster's.
+ *
+ * To the others, a peer that becomes blank looks like another lost disk. Only voters decide that a cluster is lost,
+ * because a learner's log may name outdated members. A peer that has left a cluster with a changed membership does not
+ * bootstrap for a minute.
+ */
+import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/majority.ts'
+import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
+import { isNewer } from '../../protocols/raft/members.ts'
+import { BlankMembership } from './blank-membership.ts'
+import { supersedes, type Founding, type ShownMembership } from '../wire/founding.ts'
+import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
+import { SeenPeers, type Seen, type Shown } from './seen-peers.ts'
+import { startOverReason } from './start-over-reason.ts'
+import type { Problem } from '../../../errors/kinds.ts'
+
+const START_OVER_PAUSE_MS = 60_000
+/** A member reinitializes after this long without a majority, while in contact with a peer that cannot join it. */
+const STUCK_MS = 10_000
+/** `mandate recover` repeats its request, so it is ignored for this long by a peer that has just bootstrapped. */
+const REPEATED_RECOVERY_MS = 5000
+const EARLIER_FOLDER = 'has a directory from before the cluster was last bootstrapped'
+
+export class Membership {
+  /** What this peer does while it has no data. */
+  readonly blank: BlankMembership
+  readonly #options: MembershipOptions
+  readonly #events: MembershipEvents
+  readonly #since: number
+  readonly #seen: SeenPeers
+  /**
+   * The members that have lost their directories. The value is the storage id of the lost directory, if it may come
+   * back.
+   */
+  readonly #lost = new Map<PeerId, string | undefined>()
+  #founding: Founding | null
+  /** When an operator last declared the others lost while this peer had no data. */
+  #recoveredAt = -Infinity
+
+  constructor(options: MembershipOptions, events: MembershipEvents) {
+    const { clock, founding } = options
+    this.#options = options
+    this.#events = events
+    this.#since = clock.monotonicMs()
+    this.#seen = new SeenPeers(clock, (peer) => events.isConnected(peer))
+    this.#founding = founding
+    this.blank = new BlankMembership(options, events, this.#seen)
+  }
+
+  /** Null if this peer has no data. */
+  get founding(): Founding | null {
+    return this.#founding
+  }
+
+  /** Whether every other voter has been seen, and all of them run a version with foundings. */
+  get allAreNew(): boolean {
+    const { self } = this.#options
+    return this.#voters.every((peer) => peer === self || this.#seen.get(peer)?.isOldVersion === false)
+  }
+
+  get sawOldVersion(): boolean {
+    return this.#seen.sawOldVersion
+  }
+
+  isOldVersion(peer: PeerId): boolean {
+    return this.#seen.get(peer)?.isOldVersion === true
+  }
+
+  /** Only a voter admits other peers, or decides that the cluster is lost. */
+  get isVoter(): boolean {
+    // A peer that has left keeps its log. With an empty data directory it could bootstrap a second cluster.
+    return this.#isNamedVoter && this.#events.hasLeft?.() !== true
+  }
+
+  get #isNamedVoter(): boolean {
+    return this.#voters.includes(this.#options.self) && this.#events.isJoining?.() !== true
+  }
+
+  /** True for a peer without data that can only join a cluster, and for one that was removed. */
+  get isShutOut(): boolean {
+    return this.#founding === null ? this.blank.isShutOut : this.#events.isRemoved?.() === true
+  }
+
+  /** The reason why this peer does not answer. */
+  get problem(): Problem {
+    if (this.#founding === null) return this.blank.problem
+    return {
+      kind: 'removed-peer',
+      reason: `peer '${this.#options.self}' was removed from the cluster: stop it`,
+    }
+  }
+
+  get shown(): ShownMembership {
+    const founding = this.#founding
+    if (founding === null) return this.blank.shown
+    const peers = this.#events.movedPeers?.()
+    const leaderships = this.#events.leaderships()
+    const { address } = this.#options
+    const moved = peers && { peers, changedAt: this.#events.changedAt?.() }
+    return { founding, isReady: false, proposal: null, address, ...leaderships, ...moved }
+  }
+
+  get hasMovedPeers(): boolean {
+    return this.#events.movedPeers?.() !== undefined
+  }
+
+  /**
+   * True if the other peer is a member by a change that the log of this one lacks. It may be the Raft leader, and then only it can
+   * send that change. A removed peer knows no later change than the members that removed it.
+   */
+  isBehind({ founding, changedAt }: ShownMembership): boolean {
+    const own = this.#events.changedAt?.()
+    if (changedAt === undefined || own === undefined || founding?.id !== this.#founding?.id) return false
+    return isNewer(changedAt, own)
+  }
+
+  joined(founding: Founding): void {
+    this.#founding = founding
+  }
+
+  /**
+   * Handles another peer's handshake. Returns why the two cannot work together, or undefined if they can. `known` is
+   * the storage id that this peer remembers for the other, `isLive` means that the process with that storage is
+   * running, and `letsIn` means that the other peer has accepted this one.
+   */
+  met(
+    peer: PeerId,
+    shown: Shown,
+    how: { readonly known: string | undefined; readonly isLive: boolean; readonly letsIn: boolean },
+  ): string | undefined {
+    const { known, isLive, letsIn } = how
+    if (this.#founding === null) return this.blank.met(peer, shown, letsIn)
+    const seen = this.#note(peer, shown)
+    // Two processes with one id are refused, but they do not prove that a directory was lost.
+    return isLive && known !== seen.storageId ? undefined : this.#metAsMember(peer, seen, known)
+  }
+
+  /**
+   * Returns true if the peer without data may take part without another founding, although its id is a member's. See
+   * `met` for the last argument.
+   */
+  letsReplace(
+    peer: PeerId,
+    shown: Shown,
+    { known, isLive }: { readonly known: string | undefined; readonly isLive: boolean },
+  ): boolean {
+    const before = known ?? this.#founding?.members[peer]
+    const isBlank = shown.membership?.founding === null
+    if (this.#founding === null || !isBlank || isLive || before === shown.storageId) return false
+    if (this.#events.hasLeft?.() === true || this.#isStuck(this.#note(peer, shown))) return false
+    const replaces = this.#events.replaces?.(before !== undefined) === true
+    if (replaces || before !== undefined) this.#noteLost(peer, before)
+    return replaces && this.#hasMajority
+  }
+
+  #noteLost(peer: PeerId, storageId: string | undefined): void {
+    if (!this.#lost.has(peer)) this.#lost.set(peer, storageId)
+  }
+
+  /**
+   * Whether a majority remains without the lost peers. One counts again once the log gives its new directory a vote.
+   */
+  get #hasMajority(): boolean {
+    for (const peer of this.#lost.keys())
+      if (this.#events.hasVote?.(peer, this.#seen.get(peer)?.storageId ?? '') === true)
+        this.#lost.delete(peer)
+    return hasMajorityWithout([...this.#lost.keys()], this.#configuration)
+  }
+
+  get #configuration(): Configuration {
+    return this.#events.configuration?.() ?? { voters: this.#options.peers }
+  }
+
+  get #voters(): readonly PeerId[] {
+    return votersOf(this.#configuration)
+  }
+
+  /** Called when an operator declares that the missing peers will never return. Does nothing if a majority remains. */
+  recover(): void {
+    const { self, clock } = this.#options
+    if (this.#founding === null) {
+      this.#recoveredAt = clock.monotonicMs()
+      return this.blank.giveUpOthers()
+    }
+    if (clock.monotonicMs() - this.#recoveredAt < REPEATED_RECOVERY_MS || this.#seen.hasOldVersion) return
+    const configuration = this.isVoter ? this.#configuration : { voters: this.#options.peers }
+    const missing = votersOf(configuration).filter(
+      (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#isOutdated(peer)),
+    )
+    if (!hasMajorityWithout(missing, configuration))
+      this.#events.startOver(`an operator has abandoned ${missing.join(' and ')}`)
+  }
+
+  /**
+   * Reinitializes if there is no majority without the replaced data directories. It waits first, because this member's
+   * log may merely be behind, in which case the other peers elect a leader in the meantime.
+   */
+  leaderless(): void {
+    const now = this.#options.clock.monotonicMs()
+    const outdated = this.#voters.filter(
+      (peer) =>
+        this.#events.isConnected(peer) &&
+        this.#isOutdated(peer) &&
+        now - (this.#seen.get(peer)?.at ?? now) >= STUCK_MS,
+    )
+    if (!hasMajorityWithout(outdated, this.#configuration))
+      this.#startOver(`${outdated.join(' and ')} came back with directories that were replaced`)
+  }
+
+  /** Whether the log names a different data directory for the peer than its handshake did. */
+  #isOutdated(peer: PeerId): boolean {
+    const seen = this.#seen.get(peer)
+    return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true
+  }
+
+  isNews(peer: PeerId, shown: Shown): boolean {
+    return this.#seen.isNews(peer, shown)
+  }
+
+  #note(peer: PeerId, shown: Shown): Seen {
+    const seen = this.#seen.note(peer, shown, (said) => this.#keepsWaiting(said))
+    if (seen.address !== undefined) this.#events.meet?.({ [peer]: seen.address })
+    return seen
+  }
+
+  #metAsMember(peer: PeerId, seen: Seen, remembered: string | undefined): string | undefined {
+    const mine = this.#founding as Founding
+    if (this.#isStuck(seen)) this.#startOver('too few members are left to admit another peer')
+    if (supersedes(seen.founding, mine)) {
+      const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
+      // This applies even to a peer that has left, because it may be a voter of the later cluster.
+      this.#startOver(reason, this.#isNamedVoter)
+      return reason
+    }
+    // This peer keeps its founding until the other one has seen it.
+    if (supersedes(mine, seen.founding) && !seen.isOldVersion) return `peer '${peer}' ${EARLIER_FOLDER}`
+    const known = remembered ?? mine.members[peer]
+    const isKnown = known === seen.storageId
+    const neverVoted = known === undefined && this.#events.remembersVoters?.() !== false
+    if (seen.founding?.id === mine.id || (seen.founding === null && (isKnown || neverVoted))) {
+      const isBack = this.#lost.get(peer) === seen.storageId
+      if (isBack || (isKnown && this.#events.replaces?.(true) !== true)) this.#lost.delete(peer)
+      if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#noteLost(peer, undefined)
+      // An unknown data directory is refused later, when its starts are checked.
+      return undefined
+    }
+    this.#noteLost(peer, known)
+    this.#considerLost(peer, seen.founding === null)
+    if (seen.isOldVersion) return `peer '${peer}' runs a version that cannot join this cluster: upgrade it`
+    const next =
+      seen.founding === null
+        ? 'To admit it, all peers reinitialize within a minute, which ends every leadership for a moment'
+        : 'Peers whose bootstrap has no majority reinitialize'
+    return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. ${next}`
+  }
+
+  #isStuck({ at, waitsSince }: Seen): boolean {
+    return waitsSince !== undefined && at - waitsSince >= STUCK_MS
+  }
+
+  /** Without a majority, members accept no peer, and cannot learn whether another founding has a majority. */
+  #keepsWaiting({ founding, isReady }: ShownMembership): boolean {
+    const mine = this.#founding
+    if (mine === null || (founding === null ? !isReady : founding.id === mine.id)) return false
+    const { self } = this.#options
+    const missing = this.#voters.filter(
+      (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#lost.has(peer)),
+    )
+    return !hasMajorityWithout(missing, this.#configuration)
+  }
+
+  #considerLost(peer: PeerId, isBlank: boolean): void {
+    if (!this.#hasMajority) this.#startOver(startOverReason('most peers', isBlank))
+    else if (isBlank && this.#options.clock.monotonicMs() - this.#since >= START_OVER_PAUSE_MS)
+      this.#startOver(startOverReason(`peer '${peer}'`, isBlank))
+  }
+
+  #startOver(reason: string, isVoter = this.isVoter): void {
+    if (isVoter && !this.#seen.hasOldVersion) this.#events.startOver(reason)
+  }
+}

@@ -1,0 +1,86 @@
+/** Remembers what the other peers' handshakes have said about their clusters. */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Clock } from '../../../seams/clock.ts'
+import { credible, shownByOldVersion, type ShownMembership } from '../wire/founding.ts'
+
+export interface Shown {
+  readonly storageId: string
+  /** Absent if the peer runs a version without foundings. */
+  readonly membership?: ShownMembership
+}
+
+export interface Seen extends ShownMembership {
+  readonly storageId: string
+  readonly isOldVersion: boolean
+  readonly at: number
+  /** Since when the other peer has been unable to take part because this member lacks a majority, if that is so. */
+  readonly waitsSince: number | undefined
+}
+
+/** Peers without data connect to all others at least this often. */
+const RECENT_MS = 3000
+
+export class SeenPeers {
+  readonly #clock: Clock
+  readonly #isConnected: (peer: PeerId) => boolean
+  readonly #all = new Map<PeerId, Seen>()
+
+  constructor(clock: Clock, isConnected: (peer: PeerId) => boolean) {
+    this.#clock = clock
+    this.#isConnected = isConnected
+  }
+
+  /** `waits` says whether the other peer cannot take part because this member has no majority. */
+  note(peer: PeerId, { storageId, membership }: Shown, waits: (shown: ShownMembership) => boolean): Seen {
+    const at = this.#clock.monotonicMs()
+    const before = this.#all.get(peer)
+    const shown = credible(membership ?? shownByOldVersion)
+    const goesOn = before?.storageId === storageId && at - before.at < RECENT_MS
+    const waitsSince = waits(shown) ? ((goesOn ? before.waitsSince : undefined) ?? at) : undefined
+    const seen = { ...shown, storageId, isOldVersion: membership === undefined, at, waitsSince }
+    this.#all.set(peer, seen)
+    return seen
+  }
+
+  get(peer: PeerId): Seen | undefined {
+    return this.#all.get(peer)
+  }
+
+  get recent(): readonly (readonly [PeerId, Seen])[] {
+    const now = this.#clock.monotonicMs()
+    return [...this.#all].filter(([, { at }]) => now - at < RECENT_MS)
+  }
+
+  /** The peers that have no data. */
+  get blank(): readonly (readonly [PeerId, Seen])[] {
+    return this.recent.filter(([, { founding }]) => founding === null)
+  }
+
+  /** True while a peer with data runs. */
+  get hasMember(): boolean {
+    return this.recent.some(([, { founding }]) => founding !== null)
+  }
+
+  /** True if a peer ran a version without foundings when it last connected. */
+  get sawOldVersion(): boolean {
+    return [...this.#all.values()].some(({ isOldVersion }) => isOldVersion)
+  }
+
+  /** Whether a current peer runs a version without foundings, and so cannot take part in one. */
+  get hasOldVersion(): boolean {
+    const recent = new Set(this.recent.map(([peer]) => peer))
+    return [...this.#all].some(
+      ([peer, { isOldVersion }]) => isOldVersion && (recent.has(peer) || this.#isConnected(peer)),
+    )
+  }
+
+  /** True if the peer shows something new. */
+  isNews(peer: PeerId, { storageId, membership }: Shown): boolean {
+    const seen = this.#all.get(peer)
+    return (
+      seen?.storageId !== storageId ||
+      seen.founding?.id !== (membership === undefined ? '' : membership.founding?.id) ||
+      seen.isReady !== (membership?.isReady ?? false)
+    )
+  }
+}

@@ -1,0 +1,179 @@
+/**
+ * Writes records before their effects are visible. It collects the records of one turn in one write, and delays each
+ * message until the records that it waits for are durable. Each core numbers its own records.
+ */
+import type { Clock } from '../../../seams/clock.ts'
+import type { Storage } from '../../../seams/storage.ts'
+
+/** The core that a record belongs to. */
+type Room = (typeof allRooms)[number]
+
+const allRooms = ['raft', 'support', 'engine'] as const
+
+export const LATE_MS = 4000
+/** The extra wait before a hang is reported, because after a stall of this process the result may merely be unread. */
+export const CONFIRM_MS = 1000
+const HANGS = `a write to the peer's log has hung for ${(LATE_MS + CONFIRM_MS) / 1000} s or more: check the disk of its data directory`
+
+/** With the default timing, elections begin to fail a little above this. */
+const SLOW_MS = 400
+const SLOW_WRITES = 3
+const SLOW = `writes to the peer's log take more than ${SLOW_MS} ms, because the disk is slow or the event loop is busy: if nobody is elected, use a faster disk, shorter synchronous work, or a slower timing such as 'calm' on all peers`
+
+interface Gate {
+  readonly after: number
+  readonly release: () => void
+}
+
+interface Write {
+  /** The number of its newest record. */
+  readonly sequence: number
+  readonly done: (() => void) | undefined
+}
+
+interface RoomState {
+  /** The number of the newest durable record. */
+  durable: number
+  /** The newest records that wait for the next write. */
+  pending: Write | null
+  readonly gates: Gate[]
+}
+
+export interface DiskQueueEvents {
+  /** Called with the duration of each write. */
+  wrote(ms: number): void
+  /** Called once when writes begin to hang, or to be slow. */
+  late(problem: string): void
+  failed(error: unknown): void
+}
+
+export class DiskQueue<Record> {
+  readonly #storage: Storage<Record>
+  readonly #clock: Clock
+  readonly #events: DiskQueueEvents
+  /** Runs a task inside a turn of the peer. */
+  readonly #enqueue: (task: () => void) => void
+  readonly #rooms: { readonly [room in Room]: RoomState } = {
+    raft: { durable: 0, pending: null, gates: [] },
+    support: { durable: 0, pending: null, gates: [] },
+    engine: { durable: 0, pending: null, gates: [] },
+  }
+  #batch: Record[] = []
+  #failed = false
+  /** How long the latest append took; undefined before the first. */
+  lastWriteMs: number | undefined
+  /** The start of each write that is not durable yet, oldest first. */
+  readonly #outstanding: number[] = []
+  /** Set while a write hangs, during which this peer can confirm nothing. */
+  problem: string | undefined
+  /** When the oldest write was first found to be late. */
+  #lateSince: number | undefined
+  /** The number of consecutive slow writes, and when the last one ended. */
+  #slow = { count: 0, endedAt: -Infinity }
+
+  constructor(
+    storage: Storage<Record>,
+    clock: Clock,
+    enqueue: (task: () => void) => void,
+    events: DiskQueueEvents,
+  ) {
+    this.#storage = storage
+    this.#clock = clock
+    this.#enqueue = enqueue
+    this.#events = events
+  }
+
+  get busy(): boolean {
+    return this.#outstanding.length > 0
+  }
+
+  /**
+   * Calls `done` when the records are durable, and the messages that wait for them were sent. If this core writes again
+   * in the same turn, only the last `done` is called.
+   */
+  write(room: Room, sequence: number, records: readonly Record[], done?: () => void): void {
+    for (const record of records) this.#batch.push(record)
+    this.#rooms[room].pending = { sequence, done }
+  }
+
+  /** Adds a record that no message waits for. */
+  note(record: Record): void {
+    this.#batch.push(record)
+  }
+
+  /** Runs `release` once record `after` of this core is durable, or at once if it already is. */
+  gate(room: Room, after: number, release: () => void): void {
+    const state = this.#rooms[room]
+    if (after <= state.durable) release()
+    else if (!this.#failed) state.gates.push({ after, release })
+  }
+
+  /** Writes everything since the last call. Called at the end of each turn. */
+  flush(): void {
+    this.#noteHang()
+    if (this.#batch.length === 0 || this.#failed) return
+    const batch = this.#batch
+    this.#batch = []
+    const writes: [Room, Write][] = []
+    for (const room of allRooms) {
+      const { pending } = this.#rooms[room]
+      if (pending !== null) writes.push([room, pending])
+      this.#rooms[room].pending = null
+    }
+    const since = this.#clock.monotonicMs()
+    this.#outstanding.push(since)
+    this.#storage.append(batch, (error) =>
+      this.#enqueue(() => {
+        this.lastWriteMs = this.#clock.monotonicMs() - since
+        this.#events.wrote(this.lastWriteMs)
+        this.#noteSlowness(since, this.lastWriteMs)
+        this.#done(writes, error)
+      }),
+    )
+  }
+
+  #noteSlowness(since: number, tookMs: number): void {
+    // It is reported only once.
+    if (this.#slow.count === SLOW_WRITES) return
+    if (tookMs < SLOW_MS) this.#slow.count = 0
+    // Count only writes that do not overlap, because one stall of this process delays all that are in flight.
+    else if (since >= this.#slow.endedAt) {
+      this.#slow = { count: this.#slow.count + 1, endedAt: since + tookMs }
+      if (this.#slow.count === SLOW_WRITES) this.#events.late(SLOW)
+    }
+  }
+
+  #noteHang(): void {
+    const [since] = this.#outstanding
+    if (since === undefined || this.#clock.monotonicMs() - since < LATE_MS) {
+      this.#lateSince = this.problem = undefined
+      return
+    }
+    const now = this.#clock.monotonicMs()
+    this.#lateSince ??= now
+    if (this.problem !== undefined || now - this.#lateSince < CONFIRM_MS) return
+    this.problem = HANGS
+    this.#events.late(HANGS)
+  }
+
+  #done(writes: readonly (readonly [Room, Write])[], error: unknown): void {
+    this.#outstanding.shift()
+    if (this.#failed) return
+    if (error !== undefined) {
+      // After a failed fsync, the content of the disk is unknown. So no delayed message is ever sent.
+      this.#failed = true
+      for (const room of allRooms) this.#rooms[room].gates.length = 0
+      this.#events.failed(error)
+      return
+    }
+    for (const [room, { sequence, done }] of writes) {
+      const state = this.#rooms[room]
+      state.durable = sequence
+      const waiting = state.gates.splice(0)
+      // The messages are not in the order of the records that they wait for.
+      for (const gate of waiting) if (gate.after > sequence) state.gates.push(gate)
+      for (const { after, release } of waiting) if (after <= sequence) release()
+      done?.()
+    }
+  }
+}

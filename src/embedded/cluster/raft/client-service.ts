@@ -1,0 +1,263 @@
+/**
+ * Serves the observers and operators that are connected to this peer, whether local or remote. Its gateway serves the
+ * sessions.
+ */
+import { isMandateError } from '../../../errors.ts'
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import { electionState } from '../../protocols/registry/registry.ts'
+import type { RegistryEvent } from '../../protocols/registry/types.ts'
+import type { MemoField } from '../wire/fields.ts'
+import { HandoverRouter } from '../wire/handover-router.ts'
+import type { GatewayMessage, PeerMessage, PeerStatus } from '../wire/messages.ts'
+import type { EngineHost, HolderGateway, Link } from '../peer/peer-engine.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
+import type { Arbiter } from './arbiter.ts'
+import { CrowdBatches } from './crowd-batches.ts'
+import { electionStatuses } from './election-status.ts'
+import { KeepaliveRelay } from './keepalive-relay.ts'
+import { LeaderContact } from './leader-contact.ts'
+import type { MemberChanges, MembersRequest } from './member-changes.ts'
+import type { Members } from './members.ts'
+import { Observers } from './observers.ts'
+import type { PiggybackSender } from './piggyback-sender.ts'
+import type { RaftRunner } from './raft-runner.ts'
+import { Reads } from './reads.ts'
+import { SessionGateway, type MessageOfOthers } from './session-gateway.ts'
+import type { StateMachine } from './state-machine.ts'
+import type { StepTime } from './step-time.ts'
+import type { VoterReply, VoterRunner } from './voter-runner.ts'
+
+/**
+ * How long a status request waits for a quorum. It is answered at the heartbeat after that, and a client waits for 4 s
+ * or eight heartbeats.
+ */
+function statusWaitMs({ electionTimeoutMs, heartbeatMs }: PeerOptions['timing']): number {
+  return Math.min(electionTimeoutMs[1], Math.max(1250, 6 * heartbeatMs) - heartbeatMs)
+}
+
+/** The messages between peers that concern observers and operators. */
+type MessageForClients = Extract<
+  PeerMessage,
+  { kind: 'read-index' | 'read-index-reply' | 'operator-asks' | 'holder-answers' }
+>
+
+interface ClientServiceParts {
+  readonly host: EngineHost<PeerMessage, GatewayMessage>
+  readonly members: Members
+  readonly raft: RaftRunner
+  readonly machine: StateMachine
+  readonly voter: VoterRunner
+  readonly sender: PiggybackSender
+  readonly stepTime: StepTime
+  readonly changes: Pick<MemberChanges, 'shown' | 'request'>
+  memoQuorums(): MemoField['quorums']
+  /** The Raft leader, if this peer knows it. */
+  leader(): PeerId | null
+  /** Returns null unless this peer is the Raft leader. */
+  arbiter(): Arbiter | null
+}
+
+export class ClientService implements HolderGateway<MessageOfOthers, GatewayMessage> {
+  readonly gateway: SessionGateway
+  readonly #options: PeerOptions
+  readonly #parts: ClientServiceParts
+  readonly #observers: Observers
+  readonly #reads: Reads
+  readonly #handovers: HandoverRouter
+  readonly #leaderContact: LeaderContact
+  readonly #crowd: CrowdBatches
+
+  constructor(options: PeerOptions, parts: ClientServiceParts) {
+    const { self, timing } = options
+    const { host, members, raft, sender, arbiter } = parts
+    const { registry } = parts.machine
+    this.#options = options
+    this.#parts = parts
+    this.#leaderContact = new LeaderContact(this.#now)
+    this.#reads = new Reads(self, host.processNumber, {
+      readLocally: (id) => raft.feed({ type: 'read', id }),
+      askLeader: (leader, id) => host.transport.send(leader, { kind: 'read-index', id }, 'urgent'),
+    })
+    const read = (done: (ok: boolean) => void): void => this.#read(2 * timing.electionTimeoutMs[1], done)
+    this.#observers = new Observers(registry, read)
+    this.#crowd = new CrowdBatches(registry, host, timing.heartbeatMs)
+    const relay = new KeepaliveRelay(options, this.#leaderContact, parts)
+    this.gateway = new SessionGateway(registry, options, {
+      members,
+      others: this,
+      arbiter,
+      read,
+      sendToLeader: (proposal) => {
+        const leader = parts.leader()
+        if (leader !== null) sender.send(leader, { kind: 'propose', proposal })
+      },
+      keepalive: (keepalive) => {
+        // Have the voters answer immediately, so that all answers to a keepalive make the next batch.
+        if (this.#crowd.includes(keepalive.session))
+          this.#crowd.add(() => relay.send({ ...keepalive, patient: false }))
+        else relay.send(keepalive)
+      },
+    })
+    this.#handovers = new HandoverRouter(
+      self,
+      () => members.all,
+      host,
+      ({ election, token }) => {
+        const holder = electionState(registry, election)?.holder
+        const link = holder?.token === token ? this.gateway.linkOf(holder.session) : undefined
+        return link === undefined ? [] : [link]
+      },
+    )
+  }
+
+  get #now(): number {
+    return this.#options.clock.monotonicMs()
+  }
+
+  // ---- messages -------------------------------------------------------------------------------------------------
+
+  fromHolder(link: Link<GatewayMessage>, message: MessageOfOthers): void {
+    switch (message.type) {
+      case 'observe':
+        this.#observers.observe(link, message.id, message.election)
+        return
+      case 'unobserve':
+        this.#observers.unobserve(link, message.id)
+        return
+      case 'status':
+        this.#read(statusWaitMs(this.#options.timing), (quorum) =>
+          this.#parts.host.memos.answer(
+            link,
+            message,
+            this.#status(quorum, message.election),
+            this.#parts.memoQuorums(),
+          ),
+        )
+        return
+      case 'change-members':
+        return this.#changeMembers(link, message.id, message)
+      case 'operator-asks':
+      case 'holder-answers':
+        this.#handovers.fromLink(link, message)
+        return
+      default:
+        message satisfies never
+    }
+  }
+
+  detached(link: Link<GatewayMessage>): void {
+    this.#observers.detached(link)
+    this.#handovers.detached(link)
+  }
+
+  fromPeer(from: PeerId, message: MessageForClients): void {
+    switch (message.kind) {
+      case 'read-index': {
+        const { id } = message
+        this.#reads.requestFor((index) =>
+          this.#parts.sender.send(from, { kind: 'read-index-reply', id, index }),
+        )
+        return
+      }
+      case 'read-index-reply':
+        this.#reads.answered(message.id, message.index)
+        return
+      case 'operator-asks':
+      case 'holder-answers':
+        this.#handovers.fromPeer(from, message)
+        return
+      default:
+        message satisfies never
+    }
+  }
+
+  #changeMembers(link: Link<GatewayMessage>, id: number, request: MembersRequest): void {
+    try {
+      if (this.#parts.changes.request(request)) link.send({ type: 'members-answer', id, error: null })
+    } catch (error) {
+      if (!isMandateError(error)) throw error
+      const { code, message, details } = error
+      link.send({ type: 'members-answer', id, error: { code, message, details } })
+    }
+  }
+
+  #status(quorum: boolean, election: string | null): PeerStatus {
+    const { host, machine, members, voter, leader, changes } = this.#parts
+    const { raft } = this.#parts.raft
+    const { registry, heldSince, endings, appliedIndex } = machine
+    const { self } = this.#options
+    const { voters, outgoing } = members.configuration
+    const isVoter = voters.includes(self) && outgoing?.includes(self) !== false && !members.isJoining
+    return {
+      ...host.status(),
+      role: raft.role.name === 'pre-candidate' ? 'candidate' : raft.role.name,
+      term: raft.term,
+      leader: leader(),
+      // During a rolling restart, this makes the operator wait until this peer is a voter again.
+      quorum:
+        quorum && host.disk.problem === undefined && (isVoter || changes.shown.wanted[self] === undefined),
+      commitIndex: raft.commitIndex,
+      appliedIndex,
+      logBytesMax: this.#options.logBytesMax,
+      members: changes.shown,
+      ...electionStatuses({ registry, voter: voter.voter, heldSince, endings }, election, this.#now),
+    }
+  }
+
+  // ---- reads and keepalives -------------------------------------------------------------------------------------
+
+  #read(timeoutMs: number, done: (ok: boolean) => void): void {
+    this.#reads.request(this.#parts.leader(), this.#now + timeoutMs, done)
+  }
+
+  /** Raft has confirmed or refused a read, at this peer or at the leader. */
+  readAnswered(id: number, index: number | null): void {
+    this.#reads.answered(id, index)
+  }
+
+  /** A voter has answered a keepalive. */
+  replied(reply: Exclude<VoterReply, { type: 'withdraw-answer' }>): void {
+    if (reply.type === 'keepalive-ack' && reply.voter !== this.#options.self)
+      this.#parts.stepTime.acknowledged(reply.session, reply.sequence, this.#now)
+    if (this.#crowd.includes(reply.session)) this.#crowd.add(() => this.gateway.support(reply))
+    else this.gateway.support(reply)
+  }
+
+  // ---- the log --------------------------------------------------------------------------------------------------
+
+  applied(event: RegistryEvent): void {
+    this.#observers.applied(event)
+  }
+
+  appliedThrough(index: number): void {
+    this.#reads.applied(index)
+  }
+
+  restored(index: number): void {
+    this.#observers.restored()
+    this.#reads.applied(index)
+  }
+
+  // ---- the leader -----------------------------------------------------------------------------------------------
+
+  leaderChanged(leader: PeerId | null): void {
+    this.#leaderContact.follows(leader, this.#now)
+    if (leader === null) return
+    this.gateway.retry()
+    this.#reads.retry(leader, this.#now)
+    this.#observers.regainedContact()
+  }
+
+  /** Resends messages that may have been lost. `reachesLeader` says whether the leader hears this peer. */
+  everyHeartbeat(reachesLeader: boolean, now: number): void {
+    this.gateway.retry()
+    if (this.#reads.waiting) this.#reads.retry(this.#parts.leader(), now)
+    // A follower whose disk hangs soon stops receiving entries, so its sessions would not learn of their wins.
+    const isStalled = this.#parts.host.disk.problem !== undefined && this.#parts.arbiter() === null
+    this.#leaderContact.heartbeat(reachesLeader && !isStalled, now)
+    const outOfContactMs = this.#leaderContact.outOfContactMs(now)
+    if (outOfContactMs === 0) this.#observers.regainedContact()
+    else if (outOfContactMs > 1.5 * this.#options.timing.electionTimeoutMs[1])
+      this.#observers.lostContact(this.#parts.host.disk.problem ?? 'no quorum of peers is reachable')
+  }
+}

@@ -1,0 +1,340 @@
+/**
+ * Raft at one peer: runs the pure cores (Raft, the voter, the registry) and executes their effects. The peer around it
+ * (`embedded-peer.ts`) owns turns, disk and links.
+ *
+ * `RaftRunner` and `VoterRunner` feed one core each, and `StateMachine` applies the log. `SessionGateway` serves
+ * sessions, and `ClientService` all other clients. `LeaderDuties` are those of the Raft leader.
+ */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import { lastIndex } from '../../protocols/raft/log.ts'
+import { isOtherDisk } from '../../protocols/raft/members.ts'
+import { withdrawalsOf } from '../../protocols/support/voter.ts'
+import { createRegistry } from '../../protocols/registry/registry.ts'
+import { startEmbeddedPeer, type EmbeddedPeer } from '../peer/embedded-peer.ts'
+import type { Leaderships } from '../wire/founding.ts'
+import type { GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
+import type { EngineHost, PeerEngine } from '../peer/peer-engine.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
+import { RosterMember } from '../roster/roster-member.ts'
+import { clientRefusal } from './client-limits.ts'
+import { ClientService } from './client-service.ts'
+import { Compaction } from './compaction.ts'
+import { firstVoters } from './first-voters.ts'
+import { HeartbeatSchedule } from './heartbeat-schedule.ts'
+import { LeaderDuties } from './leader-duties.ts'
+import { LogLimit } from './log-limit.ts'
+import { LogMembers } from './log-members.ts'
+import { MemberChanges } from './member-changes.ts'
+import { Members } from './members.ts'
+import { PiggybackSender } from './piggyback-sender.ts'
+import { RaftRunner } from './raft-runner.ts'
+import { foldRecords } from './recovery.ts'
+import { ReturningMembers } from './returning-members.ts'
+import type { SessionGateway } from './session-gateway.ts'
+import { SnapshotExchange } from './snapshot-exchange.ts'
+import { StateMachine } from './state-machine.ts'
+import { StepTime } from './step-time.ts'
+import { tuningOf, type Tuning } from './tuning.ts'
+import { VoterRunner, type VoterReply } from './voter-runner.ts'
+
+export type Peer = EmbeddedPeer<PeerMessage, HolderMessage, GatewayMessage>
+
+/** Opens the data directory, recovers and listens. Resolves when the peer can vote, without waiting for a quorum. */
+export function startPeer(options: PeerOptions): Promise<Peer> {
+  return startEmbeddedPeer(options, (host) => new RaftEngine(options, host))
+}
+
+export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, GatewayMessage> {
+  readonly beats = true
+  readonly gateway: SessionGateway
+  readonly members: LogMembers
+  readonly #options: PeerOptions
+  readonly #host: EngineHost<PeerMessage, GatewayMessage>
+  readonly #sender: PiggybackSender
+  readonly #raft: RaftRunner
+  readonly #voter: VoterRunner
+  readonly #clients: ClientService
+  readonly #machine: StateMachine
+  readonly #duties: LeaderDuties
+  readonly #schedule: HeartbeatSchedule
+  readonly #logLimit: LogLimit
+  readonly #compaction: Compaction
+  readonly #snapshots: SnapshotExchange
+  readonly #returning: ReturningMembers
+  readonly #changes: MemberChanges
+  /** In a discovered cluster, it changes the members in place of `#returning` and `#changes`. */
+  readonly #roster: RosterMember | undefined
+  readonly #stepTime = new StepTime()
+  /** Null if the configured timeouts apply. */
+  readonly #tuning: Tuning | null
+  #leader: PeerId | null = null
+
+  constructor(options: PeerOptions, host: EngineHost<PeerMessage, GatewayMessage>) {
+    const { self, timing, clock, roster } = options
+    const { timers, transport, enqueue, incarnation } = host
+    const { withdrawals, ...recovered } = foldRecords(host.records)
+    const { snapshot } = recovered
+    const voters = firstVoters(options, host.replacedBy !== undefined, recovered, host.records)
+    const registry = createRegistry({ tokenBase: options.tokenBase + BigInt(host.tokenFloor) })
+    const members = new Members(voters, clock)
+    this.#options = options
+    this.#host = host
+    this.#sender = new PiggybackSender((to, message, lane) => transport.send(to, message, lane))
+    this.#logLimit = new LogLimit(options)
+    this.#tuning = tuningOf(options)
+    this.#schedule = new HeartbeatSchedule(
+      { clock, timers, heartbeatMs: timing.heartbeatMs, enqueue },
+      {
+        isLeader: () => this.#duties.arbiter !== null,
+        isQuiet: () => this.#duties.arbiter?.isQuiet(this.#now) === true,
+        intervalMs: () => this.#tuning?.intervalMs ?? null,
+        beatHolders: () => host.beatHolders(),
+        run: (now) => this.#everyHeartbeat(now),
+      },
+    )
+    this.#voter = new VoterRunner(
+      { self, incarnation, bounds: timing, startedAt: this.#now, withdrawals },
+      {
+        members,
+        clock,
+        host,
+        sender: this.#sender,
+        skipsLearners: roster !== undefined,
+        replied: (reply) => this.#replied(reply),
+      },
+    )
+    this.#machine = new StateMachine(registry, options, this.#voter)
+    this.#raft = new RaftRunner(
+      options,
+      { ...recovered, base: snapshot?.base, members: snapshot?.base.members },
+      { host, voters, tuning: this.#tuning, machine: this.#machine },
+      {
+        send: (to, message, lane) => this.#sender.send(to, { kind: 'raft', message }, lane),
+        heartbeatLeaves: () => this.#schedule.heartbeatDue(),
+        receivedSnapshot: () => this.#snapshots.received.state,
+        restore: (base) => {
+          this.#machine.restore(base, this.#snapshots.received.state)
+          this.#snapshots.received.clear()
+        },
+        sendSnapshot: (to) => this.#snapshots.send(to),
+        appended: (entries) => this.#duties.arbiter?.appended(entries),
+        membersChanged: () => {
+          this.members.follow()
+          this.#roster?.follow()
+        },
+        became: (leads, leader) => this.#became(leads, leader),
+        readAnswered: (id, index) => this.#clients.readAnswered(id, index),
+        refused: (from, error) => options.report({ during: `a message of peer ${from}`, error }),
+      },
+    )
+    this.#changes = new MemberChanges(options, voters, this.#raft)
+    this.#roster = roster && new RosterMember(options, { host, roster, raft: this.#raft })
+    const parts = {
+      host,
+      members,
+      raft: this.#raft,
+      machine: this.#machine,
+      voter: this.#voter,
+      sender: this.#sender,
+      stepTime: this.#stepTime,
+      changes: this.#roster ?? this.#changes,
+      memoQuorums: () => this.#roster?.memoQuorums,
+      leader: () => this.#leader,
+      arbiter: () => this.#duties.arbiter,
+    }
+    this.#clients = new ClientService(options, parts)
+    this.gateway = this.#clients.gateway
+    this.#machine.listeners.push(this.#stepTime, this.gateway, this.#clients)
+    this.#duties = new LeaderDuties(options, { ...parts, gateway: this.gateway, logLimit: this.#logLimit })
+    this.#snapshots = new SnapshotExchange(options, parts)
+    this.#returning = new ReturningMembers(
+      { self, peers: options.peers, host, registry, raft: this.#raft },
+      this.#now,
+    )
+    this.members = new LogMembers(options, { ...parts, returning: this.#returning, first: voters })
+    this.#compaction = new Compaction({
+      storage: options.storage,
+      logBytesMax: options.logBytesMax,
+      registry,
+      raft: this.#raft,
+      place: () => members.all.indexOf(self),
+      memberRecords: host.memberRecords,
+      allKnowSnapshots: host.allKnowSnapshots,
+      withdrawals: () => withdrawalsOf(this.#voter.voter),
+      failed: (error) => options.report({ during: 'compacting the log', error }),
+    })
+    if (snapshot !== undefined) this.#machine.restore(snapshot.base, snapshot.state)
+  }
+
+  get #now(): number {
+    return this.#options.clock.monotonicMs()
+  }
+
+  // ---- calls from the peer ---------------------------------------------------------------------------------------
+
+  started(): void {
+    this.#host.enqueue(() => {
+      this.#raft.feed({ type: 'start' })
+      this.#voter.hasStarted = true
+    })
+    this.#schedule.startTimer()
+  }
+
+  peerUp(peer: PeerId): void {
+    // This may be a new process, which has received none of the snapshot's parts.
+    this.#snapshots.forget(peer)
+    // The peer may have a different data directory now, in which case it asks to join again.
+    this.#returning.forget(peer)
+    this.#changes.startedWith(peer, undefined)
+    this.#raft.feed({ type: 'contact', peer })
+    this.#raft.campaignAsFounder()
+    if (this.#roster === undefined) this.#returning.ask(this.#leader, this.#now)
+    else this.#roster.peerUp(peer)
+    // Proposals that were sent over the last link may be lost.
+    this.gateway.retry()
+  }
+
+  peerRefused(peer: PeerId): void {
+    this.#raft.feed({ type: 'evidence', peer })
+    this.#roster?.peerRefused(peer)
+    this.#duties.arbiter?.examine(this.#now)
+  }
+
+  refusal(message: HolderMessage): GatewayMessage | undefined {
+    return clientRefusal(message, this.#options, this.#roster)
+  }
+
+  lagged(lateMs: number): void {
+    this.#tuning?.lagged(lateMs, this.#now)
+  }
+
+  wrote(ms: number): void {
+    this.#stepTime.wrote(ms)
+  }
+
+  afterTask(): void {
+    this.#raft.drain()
+  }
+
+  /** Grants vacant elections before everything that must be durable is written. */
+  settle(): boolean {
+    // During a transfer Raft refuses proposals, so this would retry forever. The turn after the transfer grants.
+    const { arbiter } = this.#duties
+    if (arbiter !== null && this.#raft.acceptsProposals) {
+      arbiter.grant(this.#now)
+      if (this.#roster === undefined) this.#returning.letIn(arbiter, this.#now)
+      else this.#roster.lead(arbiter, this.#now)
+    }
+    return this.#raft.drain()
+  }
+
+  settled(): void {
+    this.#compaction.compactIfLong(this.#machine.appliedIndex)
+    this.#logLimit.warn()
+    this.#duties.watchDisk()
+  }
+
+  handOver(): Promise<void> {
+    return this.#duties.handOver()
+  }
+
+  servesOthers(mayComeLater: boolean): boolean {
+    const { self } = this.#options
+    const { voters } = this.members.configuration()
+    const hasCompany =
+      voters.length === 1 || voters.some((peer) => peer !== self && this.#host.contacts.isUp(peer))
+    const sessions = [...this.#machine.registry.sessions.values()]
+    return hasCompany && (mayComeLater || sessions.some(({ host }) => host?.peer !== self))
+  }
+
+  failed(): void {
+    this.#duties.failed()
+  }
+
+  leaderships(): Leaderships {
+    const leases = [...this.#machine.registry.sessions.values()].map(({ leaseMs }) => leaseMs)
+    return {
+      highestToken: this.#host.tokenFloor + lastIndex(this.#raft.raft.log),
+      longestLeaseMs: Math.max(0, ...leases),
+    }
+  }
+
+  // ---- messages -------------------------------------------------------------------------------------------------
+
+  fromPeer(from: PeerId, message: PeerMessage, storageId?: string): void {
+    switch (message.kind) {
+      case 'raft':
+        // If parts of the snapshot are missing, the leader sends it again.
+        if (message.message.type === 'snapshot' && !this.#snapshots.received.isFor(message.message)) return
+        if (this.#returning.leaveIfReplaced(message.message)) return
+        this.#raft.received(from, message.message, storageId)
+        if (message.message.type === 'heartbeat') this.#schedule.heartbeatReceived()
+        return
+      case 'support':
+        // A withdrawal binds only the data directory that wrote it.
+        if (message.message.type === 'withdraw-answer' && isOtherDisk(this.#raft.raft, from, storageId))
+          return
+        return this.#voter.received(from, message.message)
+      case 'propose':
+        // If this peer does not lead, the gateway sends the proposal to the next leader.
+        return this.#duties.arbiter?.received(from, message.proposal, this.#now)
+      case 'turned-away':
+        return this.gateway.turnedAway(message.session, message.error)
+      case 'join':
+        if (this.#duties.arbiter !== null) this.#returning.asked(from, message.storageId, this.#now)
+        return
+      case 'announce':
+        return this.#roster?.announced(from, message.announcement)
+      case 'started-with':
+        return this.#changes.startedWith(from, message.peers)
+      case 'snapshot-part':
+      case 'snapshot-part-received':
+        return this.#snapshots.fromPeer(from, message)
+      default:
+        this.#clients.fromPeer(from, message)
+    }
+  }
+
+  #replied(reply: VoterReply): void {
+    if (reply.type === 'withdraw-answer')
+      this.#duties.arbiter?.withdrawn(reply.voter, reply.session, reply.epoch, this.#now)
+    else this.#clients.replied(reply)
+  }
+
+  // ---- time -----------------------------------------------------------------------------------------------------
+
+  #became(leads: boolean, leader: PeerId | null): void {
+    const led = this.#duties.arbiter !== null
+    if (leads !== led || leader !== this.#leader) this.#tuning?.leaderChanged(leads)
+    if (leads) this.#duties.begin()
+    else {
+      this.#snapshots.forget()
+      this.#returning.forget()
+      this.#schedule.startTimer()
+      this.#duties.end()
+    }
+    if (leader === this.#leader) return
+    this.#leader = leader
+    this.#clients.leaderChanged(leader)
+    this.#roster?.leaderChanged(leader)
+  }
+
+  /** Repeats messages that may be lost, and looks for silent sessions if this peer leads. */
+  #everyHeartbeat(now: number): void {
+    this.#host.beatHolders()
+    this.#raft.campaignAsFounder()
+    if (this.#roster === undefined) this.#returning.ask(this.#leader, now)
+    else this.#roster.everyHeartbeat(now)
+    this.#sender.flush()
+    this.#raft.feed({ type: 'pace', roundTripMs: this.#stepTime.estimateMs })
+    const { arbiter } = this.#duties
+    arbiter?.examine(now)
+    if (arbiter !== null) this.#changes.replaceVoters(arbiter.silentSessions(now), now)
+    // An older peer ends each connection on which it receives a list or a change.
+    if (this.#host.sawOldVersion?.() !== true) {
+      if (arbiter !== null) this.#changes.adoptList()
+      else if (this.#leader !== null) this.#changes.tellLeader(this.#leader, this.#sender, now)
+    }
+    this.#clients.everyHeartbeat(this.#raft.reachesLeader, now)
+  }
+}

@@ -1,0 +1,137 @@
+/** Runs the voter of a peer, and sends keepalives and withdraw requests to every member. */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { SessionKey, SupportMessage, VoterEffect, VoterInput } from '../../protocols/support/types.ts'
+import { createVoter, stepVoter, type Voter, type VoterOptions } from '../../protocols/support/voter.ts'
+import type { Clock } from '../../../seams/clock.ts'
+import type { EngineHost } from '../peer/peer-engine.ts'
+import type { Members } from './members.ts'
+import type { PiggybackSender } from './piggyback-sender.ts'
+
+/** A message to a voter. */
+type VoterRequest = Extract<SupportMessage, { type: 'keepalive' | 'withdraw-request' }>
+/** A message from a voter. */
+export type VoterReply = Exclude<SupportMessage, VoterRequest>
+
+interface VoterParts {
+  readonly members: Members
+  readonly clock: Clock
+  readonly host: Pick<EngineHost<never, never>, 'disk' | 'timers' | 'enqueue'>
+  readonly sender: PiggybackSender
+  /** Sends learners no keepalives, whose number would grow quadratically with many learners. @default false */
+  readonly skipsLearners?: boolean
+  /** Called for the answers of all voters, including this one. */
+  replied(reply: VoterReply): void
+}
+
+interface RestoredSession {
+  readonly epoch: number
+  readonly leaseMs: number
+  readonly supersededBy: SessionKey | null
+}
+
+export class VoterRunner {
+  readonly voter: Voter
+  /**
+   * False until Raft has started and applied the entries known to be committed. Those may include the expiry of a
+   * session by former voters, and this voter must not support that session again.
+   */
+  hasStarted = false
+  readonly #parts: VoterParts
+
+  constructor(options: VoterOptions, parts: VoterParts) {
+    this.voter = createVoter(options)
+    this.#parts = parts
+  }
+
+  step(input: VoterInput, isPatient = false): void {
+    const now = this.#parts.clock.monotonicMs()
+    for (const effect of stepVoter(this.voter, input, now)) this.#execute(effect, isPatient)
+  }
+
+  /** A snapshot has replaced the log up to `index`. These sessions are open, and all others have ended. */
+  restored(sessions: ReadonlyMap<SessionKey, RestoredSession>, index: number): void {
+    const { voter } = this
+    voter.openedThrough = Math.max(voter.openedThrough, index)
+    for (const session of [...voter.sessions.keys(), ...voter.withdrawn.keys(), ...voter.parked.keys()])
+      if (!sessions.has(session)) this.step({ type: 'closed', session })
+    for (const [session, { epoch, leaseMs, supersededBy }] of sessions) {
+      this.step({ type: 'opened', session, epoch, leaseMs })
+      if (supersededBy !== null) this.step({ type: 'superseded', session })
+    }
+  }
+
+  received(from: PeerId, message: SupportMessage): void {
+    switch (message.type) {
+      case 'keepalive':
+        if (!this.hasStarted || this.#parts.members.isJoining) return
+        this.step({ type: 'keepalive', from, keepalive: message, ...this.#named() }, message.patient)
+        return
+      case 'withdraw-request':
+        if (this.#parts.members.isJoining) return
+        this.step({ type: 'withdraw-request', from, request: message })
+        return
+      case 'keepalive-ack':
+      case 'keepalive-refusal':
+      case 'withdraw-answer':
+        this.#parts.replied(message)
+        return
+      default:
+        message satisfies never
+    }
+  }
+
+  /** Sends to learners as well as voters, so that they support the session as soon as they are promoted. */
+  toEveryMember(message: VoterRequest): void {
+    const { members, skipsLearners = false } = this.#parts
+    for (const member of skipsLearners ? members.voters : members.all) {
+      if (member === this.voter.self) this.received(member, message)
+      else this.#parts.sender.send(member, { kind: 'support', message })
+    }
+  }
+
+  /** Returns the configuration to put in an acknowledgement, which is none until the log names the members. */
+  #named(): Pick<Extract<VoterInput, { type: 'keepalive' }>, 'configuration'> {
+    const { changedMs, configuration, areNamed } = this.#parts.members
+    return changedMs === undefined && !areNamed ? {} : { configuration }
+  }
+
+  #execute(effect: VoterEffect, isPatient: boolean): void {
+    const { host, sender } = this.#parts
+    switch (effect.type) {
+      case 'send': {
+        const send = (): void => this.#reply(effect.to, effect.message, isPatient)
+        if (effect.after === undefined) send()
+        else host.disk.gate('support', effect.after, send)
+        return
+      }
+      case 'persist':
+        // Flush delayed acknowledgements first, because none may be sent after a withdrawal has been written (A2).
+        sender.flush()
+        host.disk.write('support', effect.sequence, [{ type: 'withdrawal', ...effect.withdrawal }])
+        return
+      case 'wake-at':
+        if (effect.at === null) host.timers.cancel('support')
+        else this.#wakeAt(effect.at)
+        return
+      default:
+        effect satisfies never
+    }
+  }
+
+  /** A delayed acknowledgement is harmless, so it may wait for the next message. A refusal is sent at once. */
+  #reply(to: PeerId, message: VoterReply, isPatient: boolean): void {
+    const { host, sender, replied } = this.#parts
+    if (to === this.voter.self) host.enqueue(() => replied(message))
+    else if (isPatient && message.type === 'keepalive-ack')
+      sender.sendLazily(to, { kind: 'support', message }, message.session)
+    else sender.send(to, { kind: 'support', message })
+  }
+
+  /** The voter may withdraw when it wakes, so the timer first reads any keepalives that are waiting in sockets. */
+  #wakeAt(at: number): void {
+    const { host, clock } = this.#parts
+    host.timers.setAccusation('support', Math.max(0, at - clock.monotonicMs()), () =>
+      host.enqueue(() => this.step({ type: 'wake' })),
+    )
+  }
+}

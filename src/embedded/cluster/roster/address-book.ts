@@ -1,0 +1,77 @@
+/**
+ * Where the other members of a discovered cluster listen. The log has their addresses, but it may lag, a member may have
+ * moved, and a replica that joins is not in it yet. So an address at which a replica was met takes precedence.
+ */
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { RosterEntry } from '../../protocols/raft/types.ts'
+import type { Clock } from '../../../seams/clock.ts'
+
+/** The link to a replica that is not on the roster is closed after this time. If it still runs, it dials again. */
+const GUEST_MS = 15_000
+
+export class AddressBook {
+  /** The voters, and the replicas that are about to vote. Clients connect to them. The object is updated in place. */
+  readonly gateways: Record<PeerId, string> = {}
+  /** Called when `addresses` may give another result. */
+  onChange: (() => void) | undefined
+  readonly #clock: Pick<Clock, 'monotonicMs'>
+  readonly #met = new Map<PeerId, { readonly address: string; readonly at: number }>()
+  readonly #introduced = new Set<PeerId>()
+
+  constructor(clock: Pick<Clock, 'monotonicMs'>) {
+    this.#clock = clock
+  }
+
+  /** The replica has answered at this address. */
+  met(peer: PeerId, address: string): void {
+    const isNews = this.#met.get(peer)?.address !== address
+    this.#met.set(peer, { address, at: this.#clock.monotonicMs() })
+    if (isNews) this.onChange?.()
+  }
+
+  /** Another replica has named this address, which may be outdated. */
+  heardOf(peer: PeerId, address: string): void {
+    if (!this.#met.has(peer)) this.met(peer, address)
+  }
+
+  /** The replica has connected. Releases without a roster name no address. */
+  greetedBy(peer: PeerId, address: string | undefined): void {
+    if (address === undefined) return void this.#introduced.delete(peer)
+    this.#introduced.add(peer)
+    this.met(peer, address)
+  }
+
+  /** False until the replica has connected, and if its release is too old. */
+  knowsRosters(peer: PeerId): boolean {
+    return this.#introduced.has(peer)
+  }
+
+  /** Returns the address of every replica that needs a link, and forgets non-members after `GUEST_MS`. */
+  addresses(roster: readonly Pick<RosterEntry, 'id' | 'address'>[]): Record<PeerId, string> {
+    const now = this.#clock.monotonicMs()
+    const addresses = new Map(roster.map(({ id, address }) => [id, address]))
+    for (const [peer, { address, at }] of this.#met) {
+      if (addresses.has(peer) || now - at < GUEST_MS) addresses.set(peer, address)
+      else this.#forget(peer)
+    }
+    return Object.fromEntries(addresses)
+  }
+
+  #forget(peer: PeerId): void {
+    this.#met.delete(peer)
+    this.#introduced.delete(peer)
+  }
+}
+
+/** The address of a replica that has connected from `remote`, and listens on `listen`, perhaps on all interfaces. */
+export function dialledFrom(remote: string, listen: string): string {
+  const [, port] = /^(?:0\.0\.0\.0|\[::\]):(\d+)$/.exec(listen) ?? []
+  if (port === undefined) return listen
+  const host = remote.slice(0, remote.lastIndexOf(':')).replace(/^::ffff:(?=\d+\.)/, '')
+  return host.includes(':') ? `[${host}]:${port}` : `${host}:${port}`
+}
+
+export function replaceAll(record: Record<string, string>, by: Readonly<Record<string, string>>): void {
+  for (const key of Object.keys(record)) delete record[key]
+  Object.assign(record, by)
+}

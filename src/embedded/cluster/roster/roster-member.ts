@@ -1,0 +1,250 @@
+/**
+ * The membership of one peer in a discovered cluster. The peer announces itself to the leader until the roster in the
+ * log agrees, keeps links to the replicas on that roster, and copies its memos to those that are about to vote.
+ */
+import { MandateError } from '../../../errors.ts'
+import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/majority.ts'
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import { lastTerm } from '../../protocols/raft/log.ts'
+import { isJoining, isRemoved } from '../../protocols/raft/members.ts'
+import { leaderOf, membersOf } from '../../protocols/raft/state.ts'
+import type { LoggedMembers, RosterEntry } from '../../protocols/raft/types.ts'
+import type { EngineHost } from '../peer/peer-engine.ts'
+import type { PeerOptions } from '../peer/peer-options.ts'
+import type { Arbiter } from '../raft/arbiter.ts'
+import type { RaftRunner } from '../raft/raft-runner.ts'
+import type { KnownMembers } from '../wire/discovery-messages.ts'
+import type { Announcement, ClusterMembers, PeerMessage } from '../wire/messages.ts'
+import { replaceAll } from './address-book.ts'
+import { hasRoom } from './next-step.ts'
+import { agrees, RosterLeader } from './roster-leader.ts'
+import type { RosterOptions, Standing } from './roster-options.ts'
+
+/** How many maximum election timeouts a stopping replica waits for a leader. */
+const LEADERLESS_TIMEOUTS = 3
+/** Replicas that are waiting for room on the roster join within this time. */
+const ROOM_NOTICED_MS = 5000
+
+interface RosterMemberParts {
+  readonly host: EngineHost<PeerMessage, never>
+  readonly raft: RaftRunner
+  readonly roster: RosterOptions
+}
+
+export function chosenByLeader(): MandateError<'UNSUPPORTED'> {
+  const message = 'a cluster with `discover` chooses its own voters: start or stop replicas instead'
+  return new MandateError('UNSUPPORTED', message, { feature: 'members' })
+}
+
+export class RosterMember implements Standing {
+  readonly #options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>
+  readonly #parts: RosterMemberParts
+  /** The members whose process has ended, with the storage id that it had. */
+  readonly #ended = new Map<PeerId, string>()
+  #leading: RosterLeader | undefined
+  /** The leader may have a step to take. */
+  #isDue = false
+  #copy: { readonly handover: string; isDone: boolean } | undefined
+  #ledAt: number
+  /** When the roster last had no room. */
+  #fullAt = -Infinity
+
+  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>, parts: RosterMemberParts) {
+    this.#options = options
+    this.#parts = parts
+    this.#ledAt = this.#now
+    this.#link()
+    parts.roster.book.onChange = () => parts.host.enqueue(() => this.#link())
+    parts.roster.attach(this)
+  }
+
+  get #now(): number {
+    return this.#options.clock.monotonicMs()
+  }
+
+  get #logged(): LoggedMembers {
+    return membersOf(this.#parts.raft.raft)
+  }
+
+  /** The current roster. It is empty while this peer is joining, because the rosters in its log are then outdated. */
+  get #replicas(): readonly RosterEntry[] {
+    if (isJoining(this.#parts.raft.raft)) return []
+    const logged = this.#logged
+    if (logged.roster !== undefined) return logged.roster.replicas
+    const ids = [...votersOf(logged), ...logged.learners]
+    return this.#parts.roster.founders.filter(({ id }) => ids.includes(id))
+  }
+
+  #entryOf(peer: PeerId): RosterEntry | undefined {
+    return this.#replicas.find(({ id }) => id === peer)
+  }
+
+  // ---- what the log says ----------------------------------------------------------------------------------------
+
+  get members(): KnownMembers | undefined {
+    if (this.#entryOf(this.#options.self) === undefined) return undefined
+    const { voters, outgoing, since } = this.#logged
+    return {
+      version: { term: lastTerm(this.#parts.raft.raft.log), index: since.index },
+      voters,
+      ...(outgoing && { outgoing }),
+      members: this.#replicas.map(({ id, storageId, address, hasDisk, isStopping }) => {
+        const isGone = !hasDisk && this.#ended.get(id) === storageId
+        return { id, storageId, address, hasDisk, isStopping, isGone }
+      }),
+      longestLeaseMs: this.leaseMaxMs,
+    }
+  }
+
+  get hasLeader(): boolean {
+    return leaderOf(this.#parts.raft.raft) !== null
+  }
+
+  /** The longest lease in force is the longest that a member asks for. */
+  get leaseMaxMs(): number {
+    return Math.max(this.#parts.roster.wish().leaseMs, ...this.#replicas.map(({ leaseMs }) => leaseMs))
+  }
+
+  get isReleased(): boolean {
+    const { self } = this.#options
+    const { voters, isCommitted } = this.shown
+    return this.#entryOf(self)?.isStopping === true && isCommitted && !voters.includes(self)
+  }
+
+  get mayExit(): boolean {
+    const { self, timing } = this.#options
+    const { host, roster } = this.#parts
+    const own = this.#entryOf(self)
+    const voters = votersOf(this.#logged)
+    const others = voters.filter((peer) => peer !== self)
+    const ended = others.filter((peer) => this.#ended.has(peer))
+    if (own === undefined || !hasMajorityWithout(ended, this.#logged)) return true
+    if (this.#now - this.#ledAt > LEADERLESS_TIMEOUTS * timing.electionTimeoutMs[1]) return true
+    if (this.#logged.roster === undefined)
+      return others.some((peer) => host.contacts.isUp(peer) && !roster.book.knowsRosters(peer))
+    const othersMayJoin = this.#now - this.#fullAt < ROOM_NOTICED_MS
+    const nobodyStays =
+      !othersMayJoin && this.#replicas.every(({ id, isStopping }) => isStopping || this.#ended.has(id))
+    return this.isReleased || (nobodyStays && this.shown.isCommitted)
+  }
+
+  get shown(): ClusterMembers {
+    const { voters, learners, outgoing, since, roster } = this.#logged
+    const wanted = (roster?.handover?.voters ?? voters).map(
+      (id) => [id, this.#options.peers[id] ?? ''] as const,
+    )
+    const isCommitted = outgoing === undefined && since.index <= this.#parts.raft.raft.commitIndex
+    const expect = Math.max(0, ...this.#replicas.map((each) => each.expect))
+    return { voters, learners, wanted: Object.fromEntries(wanted), expect, isCommitted }
+  }
+
+  /** See `MemoField.quorums`. */
+  get memoQuorums(): readonly (readonly PeerId[])[] | undefined {
+    if (isJoining(this.#parts.raft.raft)) return []
+    const { voters, outgoing, roster } = this.#logged
+    if (roster === undefined) return undefined
+    return [outgoing, voters, roster.handover?.voters].filter((set) => set !== undefined)
+  }
+
+  /** Refuses an operator's request for other members. @throws UNSUPPORTED */
+  request(): never {
+    throw chosenByLeader()
+  }
+
+  // ---- events ---------------------------------------------------------------------------------------------------
+
+  /** Called when the membership in the log has changed. */
+  follow(): void {
+    this.#isDue = true
+    this.#link()
+    this.#copyMemos()
+    this.#parts.roster.changed()
+  }
+
+  leaderChanged(leader: PeerId | null): void {
+    const { self, peers } = this.#options
+    const { host, raft, roster } = this.#parts
+    const parts = { raft, peers, contacts: host.contacts, book: roster.book, replicas: () => this.#replicas }
+    this.#leading = leader === self ? new RosterLeader(parts) : undefined
+    this.#announce()
+  }
+
+  peerUp(peer: PeerId): void {
+    this.#ended.delete(peer)
+    this.#isDue = true
+  }
+
+  peerRefused(peer: PeerId): void {
+    const entry = this.#entryOf(peer)
+    if (entry !== undefined && entry.address === this.#options.peers[peer])
+      this.#ended.set(peer, entry.storageId)
+  }
+
+  announced(from: PeerId, announcement: Announcement): void {
+    this.#leading?.announced(from, announcement, this.#now)
+    this.#isDue = true
+  }
+
+  everyHeartbeat(now: number): void {
+    if (isRemoved(this.#parts.raft.raft))
+      return this.#parts.host.startOver?.('it was removed from the cluster')
+    if (this.hasLeader) this.#ledAt = now
+    if (!hasRoom(this.#replicas)) this.#fullAt = now
+    this.#isDue = true
+    this.#link()
+    this.#copyMemos()
+    this.#announce()
+  }
+
+  /** Called at the end of each turn of the leader. */
+  lead(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
+    if (this.#isDue) this.#isDue = this.#leading?.advance(() => arbiter.silentSessions(now), now) === true
+  }
+
+  // ---- duties ---------------------------------------------------------------------------------------------------
+
+  announce(): void {
+    this.#parts.host.enqueue(() => this.#announce())
+  }
+
+  #announce(): void {
+    const { self, peers } = this.#options
+    const { host, raft, roster } = this.#parts
+    const wish = roster.wish()
+    const copied = this.#copy?.isDone === true ? this.#copy.handover : null
+    if (copied === null && agrees(this.#entryOf(self), wish)) return
+    const announcement = { wish, copied, disk: host.storageId, isJoining: isJoining(raft.raft) }
+    const leader = leaderOf(raft.raft)
+    if (leader === self) return this.announced(self, announcement)
+    for (const peer of leader === null ? Object.keys(peers) : [leader])
+      if (roster.book.knowsRosters(peer))
+        host.transport.send(peer, { kind: 'announce', announcement }, 'urgent')
+  }
+
+  /** Copies the existing memos to the next voters. Later ones need a majority of those anyway (`memoQuorums`). */
+  #copyMemos(): void {
+    const { voters, roster } = this.#logged
+    const isVoter = voters.includes(this.#options.self) && !isJoining(this.#parts.raft.raft)
+    const handover = isVoter ? roster?.handover : undefined
+    if (handover?.id === this.#copy?.handover) return
+    if (handover === undefined) return void (this.#copy = undefined)
+    const copy = { handover: handover.id, isDone: false }
+    this.#copy = copy
+    void this.#parts.roster.copyMemos(handover.voters).then((isDone) => {
+      copy.isDone = isDone
+      if (isDone) this.announce()
+      else if (this.#copy === copy) this.#copy = undefined
+    })
+  }
+
+  #link(): void {
+    const { host, roster } = this.#parts
+    const replicas = this.#replicas
+    const addresses = roster.book.addresses(replicas)
+    host.followPeers?.(addresses)
+    const voting = this.memoQuorums?.flat() ?? replicas.map(({ id }) => id)
+    replaceAll(roster.book.gateways, Object.fromEntries(voting.map((id) => [id, addresses[id] ?? ''])))
+    for (const [peer, storageId] of this.#ended)
+      if (this.#entryOf(peer)?.storageId !== storageId) this.#ended.delete(peer)
+  }
+}

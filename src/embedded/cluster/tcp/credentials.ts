@@ -1,0 +1,295 @@
+/**
+ * Proves the identity of the two ends of a connection: by certificates, or by keys that are derived from one shared
+ * secret. Changed files are read again, and apply to new connections.
+ */
+import { hkdfSync, X509Certificate } from 'node:crypto'
+import { isIP } from 'node:net'
+import { checkServerIdentity, createSecureContext } from 'node:tls'
+import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
+import { MandateError } from '../../../errors.ts'
+import { roles, type Identity, type Role } from '../../../seams/connector.ts'
+import { otherRuntime } from '../../../system/other-runtime.ts'
+import { beginsWithCertificate, pemOf } from '../../../system/tls/pem.ts'
+import { expiryCheck } from '../../../system/tls/certificate-expiry.ts'
+import {
+  fresh,
+  NO_ROOT,
+  SECRET_LENGTH_MIN,
+  unusable,
+  type ReportUnusable,
+  checkKeyPair,
+} from '../../../system/tls/credential-files.ts'
+import { addressIn } from '../../../input/address.ts'
+import { damageIn } from '../../../system/tls/inspect.ts'
+
+/** Paths of PEM files. */
+export interface TlsFiles {
+  /** The certificate of this process, with the chain up to the CA. */
+  readonly certFile: string
+  readonly keyFile: string
+  /** The CA that signs the certificates of all processes of the cluster, with the chain up to its root. */
+  readonly caFile: string
+}
+
+export interface CredentialOptions {
+  readonly tls?: TlsFiles | undefined
+  /** Path of a file with a secret of at least 32 characters, or with a key that `limitedKey` derived from it. */
+  readonly secretFile?: string | undefined
+}
+
+/** The credentials of a process, and its checks of other processes. */
+export interface Credentials {
+  /** The options for a new connection. */
+  client(): ConnectionOptions
+  server(): TlsOptions
+  /** Returns the identity of the other end, which dialled or was dialled. A string is the reason for refusing it. */
+  identityOf(socket: TLSSocket, end: 'dialled' | 'was dialled'): Identity | string
+}
+
+const PROTOCOL = { minVersion: 'TLSv1.3', maxVersion: 'TLSv1.3', ecdhCurve: 'X25519:P-256' } as const
+
+/**
+ * Returns undefined if connections are to be neither encrypted nor authenticated.
+ * @throws INVALID_OPTIONS for a file that cannot be used
+ */
+export function credentialsOf(
+  { tls, secretFile }: CredentialOptions,
+  self?: string,
+  report: ReportUnusable = () => undefined,
+): Credentials | undefined {
+  if (tls !== undefined) return certificates(tls, self, report)
+  return secretFile === undefined ? undefined : sharedSecret(secretFile, self, report)
+}
+
+function certificates(
+  { certFile, keyFile, caFile }: TlsFiles,
+  self: string | undefined,
+  report: ReportUnusable,
+): Credentials {
+  const parse = (files: readonly string[]) => {
+    const [cert = '', key, ca = ''] = files.map(pemOf)
+    if (!beginsWithCertificate(ca))
+      throw unusable(caFile, 'is not a list of certificates; it must hold the CA certificates in PEM format')
+    const damage = damageIn(ca)
+    if (damage !== undefined)
+      report({
+        during: 'checking a certificate',
+        error: unusable(caFile, `${damage}; repair or remove that certificate`),
+      })
+    const texts = { ...PROTOCOL, cert, key, ca }
+    checkKeyPair(certFile, keyFile, texts)
+    const secureContext = createSecureContext(texts)
+    const own = new X509Certificate(cert)
+    const role = roles.find((each) => each !== 'peer' && own.subject?.split(/\n| \+ /).includes(`OU=${each}`))
+    if (self !== undefined && role !== undefined) {
+      const error = unusable(
+        certFile,
+        `OU=${role} is for clients, so other peers refuse this one; leave it out`,
+      )
+      report({ during: 'checking a certificate', error })
+    }
+    return {
+      // Accepts every certificate at first, so that the other process can be told why it is refused.
+      server: { ...texts, requestCert: true, rejectUnauthorized: false },
+      // `identityOf` compares the names, because a peer is known by its id.
+      client: { secureContext, checkServerIdentity: () => undefined },
+      expiryChecks: [expiryCheck(certFile, 'chain', cert, report), expiryCheck(caFile, 'bundle', ca, report)],
+    }
+  }
+  const misspelt = new Set<string>()
+  // Warns about an OU that looks like a misspelt role. It is not refused, because it may name a department.
+  const checkRole = ({ subject: { CN, OU } }: PeerCertificate): void => {
+    const unit = [OU].flat().find((each) => /^(observer|candidate|operator)s?$/i.test(String(each).trim()))
+    if (unit === undefined || misspelt.has(unit)) return
+    misspelt.add(unit)
+    const meant = unit.trim().toLowerCase().replace(/s$/, '')
+    const problem = `its OU '${unit}' is not a role, so it may do everything; to limit it, write OU=${meant}`
+    report({
+      during: 'checking a certificate',
+      error: unusable(`the certificate of '${String(CN)}'`, problem),
+    })
+  }
+  const readFiles = fresh([certFile, keyFile, caFile], parse, report)
+  const read = (): ReturnType<typeof parse> => {
+    const content = readFiles()
+    for (const check of content.expiryChecks) check()
+    return content
+  }
+  read()
+  return {
+    client: () => read().client,
+    server: () => read().server,
+    identityOf(socket) {
+      const certificate = socket.getPeerCertificate()
+      if (Object.keys(certificate).length === 0)
+        return 'it presents no certificate; set its `tls` option to its own certificate and key'
+      if (!socket.authorized) return refusalOf(certificate, String(socket.authorizationError))
+      const identity = identityIn(certificate)
+      if (identity.role === 'peer') checkRole(certificate)
+      return identity
+    },
+  }
+}
+
+function refusalOf(certificate: PeerCertificate, code: string): string {
+  const { subject, valid_from: from, valid_to: to } = certificate
+  const name = `the certificate of '${String(subject.CN)}'`
+  if (code === 'CERT_HAS_EXPIRED')
+    return Date.parse(to) > Date.now()
+      ? `a CA above ${name} has expired; renew it in caFile, or in the chain of that certificate`
+      : `${name} expired on ${to}; renew it`
+  if (code === 'UNABLE_TO_GET_ISSUER_CERT') return NO_ROOT
+  if (code === 'INVALID_PURPOSE')
+    return `${name} is not for clients; leave out its extended key usage, or add clientAuth. Otherwise check its key usage and its CA`
+  if (code === 'CERT_NOT_YET_VALID')
+    return `${name} is not valid before ${from}; compare the clocks of both machines`
+  return `${name} is not signed by the CA in caFile (${code}); use one CA for the whole cluster`
+}
+
+/** The organizational unit of a certificate may limit its role. */
+function identityIn(certificate: PeerCertificate): Identity {
+  const { CN, OU } = certificate.subject
+  const names = [
+    CN,
+    ...(certificate.subjectaltname ?? '').split(', ').map((name) => name.replace('DNS:', '')),
+  ]
+  return {
+    name: String(CN),
+    role: roles.find((role) => [OU].flat().includes(role)) ?? 'peer',
+    isPeer: (id, address) => names.includes(id) || isHost(certificate, address),
+  }
+}
+
+/** A peer that is not in the list reports its own address, which may be malformed. */
+function isHost(certificate: PeerCertificate, address: string): boolean {
+  const host = addressIn(address)?.host
+  return (
+    host !== undefined &&
+    ((isIP(host) !== 0 && certificate.subject.CN === host) ||
+      checkServerIdentity(host, certificate) === undefined)
+  )
+}
+
+/** Bun and Deno ignore `pskCallback`, so every handshake would fail without saying why. @throws UNSUPPORTED */
+function requirePreSharedKeys(): void {
+  const runtime = otherRuntime()
+  if (runtime === undefined) return
+  const message = `secretFile needs TLS with a pre-shared key, which ${runtime} does not support: use certificates (the tls option) or Node.js`
+  throw new MandateError('UNSUPPORTED', message, { feature: 'secretFile' })
+}
+
+function sharedSecret(secretFile: string, self: string | undefined, report: ReportUnusable): Credentials {
+  requirePreSharedKeys()
+  const read = fresh([secretFile], ([text = '']) => keysIn(text, secretFile), report)
+  if (read().isLimited && self !== undefined) {
+    throw unusable(secretFile, 'holds a limited key, which is for clients; give each peer the secret itself')
+  }
+  const shownBy = new WeakMap<TLSSocket, KeyName>()
+  const cipher = { ...PROTOCOL, ciphers: 'TLS_AES_128_GCM_SHA256' }
+  const client: ConnectionOptions = {
+    ...cipher,
+    // No authority is trusted, so that no process can answer with a certificate.
+    ca: [],
+    checkServerIdentity: () => undefined,
+    pskCallback: () => read().own({ role: self === undefined ? 'operator' : 'peer', name: self ?? '' }),
+  }
+  const server: TlsOptions = {
+    ...cipher,
+    pskCallback(socket, identity) {
+      const name = nameIn(identity)
+      if (name !== undefined) shownBy.set(socket, name)
+      return name === undefined ? null : read().keyOf(name)
+    },
+  }
+  return {
+    client: () => client,
+    server: () => server,
+    identityOf(socket, end) {
+      // Only peers are dialled, and completing the handshake proves that the other end knows the secret.
+      if (end === 'was dialled') return { name: 'a peer', role: 'peer', isPeer: () => true }
+      const shown = shownBy.get(socket)
+      // A resumed TLS session carries no identity.
+      if (shown === undefined) return 'it resumes an earlier session; connect without one'
+      return { name: shown.name, role: shown.role, isPeer: (id) => id === shown.name }
+    },
+  }
+}
+
+/** Names a key, in the handshake and in the file of a limited key. */
+interface KeyName {
+  readonly role: Role
+  readonly name: string
+  /** Distinguishes the secrets in a file. */
+  readonly secret: string
+}
+
+const textOf = ({ role, name, secret }: KeyName): string => `${role}:${name}#${secret}`
+
+function nameIn(identity: string): KeyName | undefined {
+  const [, roleText, name = '', secret = ''] = /^([a-z]+):([^#\s]*)#([\w-]{8})$/.exec(identity) ?? []
+  const role = roles.find((each) => each === roleText)
+  return role && { role, name, secret }
+}
+
+interface Keys {
+  readonly isLimited: boolean
+  /** The key and the identity that a process presents under `name`. A limited key is always the same. */
+  own(name: Omit<KeyName, 'secret'>): { readonly psk: Buffer; readonly identity: string }
+  /** Returns null if the key was derived from a secret that this process does not know. */
+  keyOf(name: KeyName): Buffer | null
+}
+
+const derive = (secret: string, use: string, bytes: number): Buffer =>
+  Buffer.from(hkdfSync('sha256', secret, 'mandate', use, bytes))
+const idOf = (secret: string): string => derive(secret, 'name of the secret', 6).toString('base64url')
+
+function lineProblem(line: string, index: number): string | undefined {
+  const words = line.split(/\s+/).filter((word) => word !== '')
+  const where = `in line ${index + 1}`
+  // A ruler such as ######## would be a secret that everybody can guess.
+  if (words.some((word) => !/[\p{L}\d]/u.test(word))) return `has a comment ${where}`
+  const short = words.find((word) => word.length < SECRET_LENGTH_MIN)
+  if (short === undefined) return undefined
+  return words.length > 1 ? `has spaces ${where}` : `has a secret of ${short.length} characters ${where}`
+}
+
+/** Each line is a secret. The first is used for dialling and all are accepted, so that a secret can be rotated. */
+function keysIn(text: string, file: string): Keys {
+  const lines = text.split(/\s+/).filter((line) => line !== '')
+  const [first = ''] = lines
+  const [, identity, key = ''] = /^mandate-key\/(.+)\/([\w-]{43})$/.exec(first) ?? []
+  if (identity !== undefined) {
+    const own = { psk: Buffer.from(key, 'base64url'), identity }
+    return { isLimited: true, own: () => own, keyOf: () => null }
+  }
+  const problem = first === '' ? 'is empty' : text.split('\n').map(lineProblem).find(Boolean)
+  if (problem !== undefined) {
+    const rule = `each line is a whole secret of at least ${SECRET_LENGTH_MIN} characters, without spaces or comments`
+    throw unusable(file, `${problem}; ${rule}: write one with \`openssl rand -base64 32\``)
+  }
+  const secrets = new Map(lines.map((line) => [idOf(line), line]))
+  const keyOf = (name: KeyName): Buffer | null => {
+    const secret = secrets.get(name.secret)
+    return secret === undefined ? null : derive(secret, textOf(name), 32)
+  }
+  const own = (of: Omit<KeyName, 'secret'>) => {
+    const name: KeyName = { ...of, secret: idOf(first) }
+    return { psk: derive(first, textOf(name), 32), identity: textOf(name) }
+  }
+  return { isLimited: false, own, keyOf }
+}
+
+/**
+ * A key for a process that is not a peer, derived from the secret in `secretFile`. Written to a file, it is the
+ * `secretFile` of that process, and allows it only this `role`.
+ * @throws INVALID_OPTIONS for a file without a secret
+ */
+export function limitedKey(secretFile: string, role: Exclude<Role, 'peer'>, name = ''): string {
+  if (!/^[^#\s]{0,64}$/.test(name))
+    throw unusable(JSON.stringify(name), 'is not a name: leave out spaces and #')
+  const keys = fresh([secretFile], ([text = '']) => keysIn(text, secretFile))()
+  if (keys.isLimited)
+    throw unusable(secretFile, 'holds a limited key; other keys are derived from the secret itself')
+  const { psk, identity } = keys.own({ role, name })
+  return `mandate-key/${identity}/${psk.toString('base64url')}`
+}

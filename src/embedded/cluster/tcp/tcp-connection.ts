@@ -1,0 +1,204 @@
+/**
+ * One end of a framed connection. All frames of a turn are written together at its end. Bytes that the kernel does not
+ * accept wait in a queue with a limit, where a newer heartbeat replaces an older one. A full queue ends the connection,
+ * because votes are never dropped one by one.
+ */
+import type { Socket } from 'node:net'
+import { isMandateError } from '../../../errors.ts'
+import type { Clock, Timer } from '../../../seams/clock.ts'
+import type { Connection, ConnectionEvents, Frame, Identity } from '../../../seams/connector.ts'
+import { encodeFrame, FrameReader, maxClientBytes, maxHandshakeBytes } from './frame.ts'
+import { socketProblem } from './socket-errors.ts'
+import type { Problem } from '../../../errors/kinds.ts'
+
+/** The time limit for sending queued data when a connection is closed. */
+const FAREWELL_MS = 250
+const JOINED_BYTES = 16 * 1024
+/**
+ * The time limit for a frame of half a MiB. Larger frames get proportionally more. An incomplete frame occupies memory.
+ */
+const FRAME_MS = 10_000
+/** With this, the kernel notices that a host is gone, even on idle connections. */
+const KEEP_ALIVE_MS = 5000
+
+const nobody: ConnectionEvents = { frame: () => undefined, closed: () => undefined }
+
+interface Queued {
+  readonly frame: Buffer
+  readonly key: string | undefined
+}
+
+export class TcpConnection implements Connection {
+  /** The connections with frames that wait for the end of the turn. */
+  static readonly #unflushed = new Set<TcpConnection>()
+  readonly remote: string
+  readonly identity: Identity | string | undefined
+  readonly #socket: Socket
+  readonly #clock: Pick<Clock, 'setTimer'>
+  readonly #reader: FrameReader
+  readonly #maxQueuedBytes: number
+  #events = nobody
+  /** In the order of sending. A superseded frame is removed. */
+  readonly #queue = new Set<Queued>()
+  readonly #keyed = new Map<string, Queued>()
+  /** Ends the connection if an incomplete frame is not completed. */
+  #unfinished: Timer | undefined
+  #queuedBytes = 0
+  #state: 'open' | 'ending' | 'closed' = 'open'
+
+  /** `socket` is connected. */
+  constructor(
+    socket: Socket,
+    clock: Pick<Clock, 'setTimer'>,
+    maxQueuedBytes: number,
+    identity?: Identity | string,
+  ) {
+    this.identity = identity
+    this.remote = `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`
+    this.#socket = socket
+    this.#clock = clock
+    this.#reader = new FrameReader(maxHandshakeBytes)
+    this.#maxQueuedBytes = maxQueuedBytes
+    socket.setNoDelay(true)
+    socket.setKeepAlive(true, KEEP_ALIVE_MS)
+    let failure: NodeJS.ErrnoException | undefined
+    socket.on('data', (chunk) => this.#read(chunk))
+    socket.on('drain', () => this.#flush())
+    socket.on('error', (error) => (failure = error))
+    // The other side has closed its half. A half-open connection is of no use here.
+    socket.on('end', () => this.#state === 'open' && this.#fail(closedProblem(socket), false))
+    socket.on('close', () =>
+      this.#fail(failure === undefined ? closedProblem(socket) : socketProblem(failure), false),
+    )
+  }
+
+  /** Writes all waiting frames now, because a process that exits runs no more microtasks. */
+  static flushAll(this: void): void {
+    for (const connection of TcpConnection.#unflushed) connection.#flush()
+  }
+
+  get open(): boolean {
+    return this.#state === 'open'
+  }
+
+  handOver(events: ConnectionEvents, maxPayloadBytes: number): void {
+    this.#events = events
+    this.#reader.maxPayloadBytes = maxPayloadBytes
+  }
+
+  send({ type, payload }: Frame, key?: string): boolean {
+    if (this.#state !== 'open') return false
+    const frame = encodeFrame(type, payload)
+    const superseded = key === undefined ? undefined : this.#keyed.get(key)
+    if (superseded !== undefined) this.#forget(superseded)
+    const queued: Queued = { frame, key }
+    this.#queue.add(queued)
+    if (key !== undefined) this.#keyed.set(key, queued)
+    this.#queuedBytes += frame.length
+    if (this.#queuedBytes + this.#socket.writableLength > this.#maxQueuedBytes) {
+      // Deferred, because the caller of `send` does not expect the connection to close during the call.
+      queueMicrotask(() =>
+        this.#fail({ kind: 'unreachable', reason: 'the other side reads too slowly' }, false),
+      )
+      return false
+    }
+    if (!TcpConnection.#unflushed.has(this)) {
+      TcpConnection.#unflushed.add(this)
+      queueMicrotask(() => this.#flush())
+    }
+    return true
+  }
+
+  /** Bulk data can be sent again later, so it waits if there is no room for it. */
+  hasRoomFor(bytes: number): boolean {
+    return this.#queuedBytes + this.#socket.writableLength + bytes <= this.#maxQueuedBytes
+  }
+
+  /** Sends what is queued, and then closes without calling `closed`. */
+  end(whenGone: () => void = () => undefined): void {
+    if (this.#state === 'closed') return whenGone()
+    if (this.#state === 'open') {
+      this.#flush()
+      this.#state = 'ending'
+      this.#socket.end()
+    }
+    const timer = this.#clock.setTimer(FAREWELL_MS, () => this.destroy())
+    this.#socket.once('close', () => {
+      timer.cancel()
+      whenGone()
+    })
+  }
+
+  /** Closes immediately, without calling `closed`. */
+  destroy(): void {
+    this.#unfinished?.cancel()
+    this.#state = 'closed'
+    this.#socket.destroy()
+  }
+
+  #read(chunk: Buffer): void {
+    if (this.#state !== 'open') return
+    try {
+      this.#reader.push(chunk, (frame) => {
+        this.#unfinished?.cancel()
+        this.#unfinished = undefined
+        this.#events.frame(frame)
+        return this.open
+      })
+    } catch (error) {
+      // Errors in the handler are not the fault of the other side.
+      if (!isMandateError(error, 'PROTOCOL_ERROR')) throw error
+      this.#fail({ kind: error.kind, reason: error.details.reason }, true)
+    }
+    if (this.open && this.#reader.isWithinFrame) this.#unfinished ??= this.#limitFrame()
+  }
+
+  #limitFrame(): Timer {
+    const ms = FRAME_MS * Math.max(1, this.#reader.maxPayloadBytes / maxClientBytes)
+    return this.#clock.setTimer(ms, () =>
+      this.#fail({ kind: 'unreachable', reason: `a frame was not complete after ${ms} ms` }, true),
+    )
+  }
+
+  #flush(): void {
+    TcpConnection.#unflushed.delete(this)
+    if (this.#state !== 'open' || this.#socket.writableNeedDrain || this.#queue.size === 0) return
+    const frames = Array.from(this.#queue, ({ frame }) => frame)
+    const [first] = frames
+    // Small frames are joined, because copying them costs less than a system call for each.
+    const whole = frames.length === 1 ? first : this.#queuedBytes <= JOINED_BYTES && Buffer.concat(frames)
+    this.#queue.clear()
+    this.#keyed.clear()
+    this.#queuedBytes = 0
+    if (whole instanceof Buffer) {
+      this.#socket.write(whole)
+      return
+    }
+    this.#socket.cork()
+    for (const frame of frames) this.#socket.write(frame)
+    this.#socket.uncork()
+  }
+
+  #forget(queued: Queued): void {
+    if (this.#queue.delete(queued)) this.#queuedBytes -= queued.frame.length
+    if (queued.key !== undefined) this.#keyed.delete(queued.key)
+  }
+
+  #fail({ kind, reason }: Problem, garbage: boolean): void {
+    if (this.#state === 'closed') return
+    const wasOpen = this.#state === 'open'
+    this.destroy()
+    if (wasOpen) this.#events.closed(reason, garbage, kind)
+  }
+}
+
+function closedProblem({ bytesRead, bytesWritten }: Socket): Problem {
+  const isRefused = bytesRead === 0 && bytesWritten > 0
+  return isRefused
+    ? {
+        kind: 'handshake-closed',
+        reason:
+          'connection closed immediately; perhaps only that side has `tls` or a secret, or it has too many open files',
+      }
+    : { kind: 'unreachable', reason: 'connection closed' }
+}

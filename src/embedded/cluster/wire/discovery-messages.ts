@@ -1,0 +1,171 @@
+/** The messages between replicas without a fixed list of peers, outside of Raft. */
+import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
+import type { LogBase } from '../../protocols/raft/types.ts'
+import { highestStart, type Leaderships } from './founding.ts'
+import { id } from './fields.ts'
+import { count, countTo, duration, flag, list, nullable, object, optional, text } from './shapes.ts'
+import type { FailureKind } from '../../../errors/kinds.ts'
+
+export interface Member {
+  readonly id: PeerId
+  /** Identifies the member. A process that returns under the same id without its data is a different replica. */
+  readonly storageId: string
+  /** Where the member was last found. */
+  readonly address: string
+  readonly hasDisk: boolean
+}
+
+/** A proposal for a new cluster, which begins once all members have accepted it. A replica accepts only one plan. */
+export interface ClusterPlan {
+  /** A random id. */
+  readonly id: string
+  /** The name of the cluster, which is the scope of its tokens. */
+  readonly cluster: string
+  readonly founder: PeerId
+  readonly members: readonly Member[]
+  /** All tokens will be greater than this. */
+  readonly tokenFloor: number
+  /** The delay between the last acceptance and the start, in which a leader of an earlier cluster loses its lease. */
+  readonly waitMs: number
+}
+
+export interface KnownMember extends Member {
+  readonly isStopping: boolean
+  /** There is evidence, or an operator's word, that its log no longer exists. */
+  readonly isGone: boolean
+}
+
+/** The members of a cluster, according to one replica's log. */
+export interface KnownMembers extends Configuration {
+  /** Decides which copy is newer. It holds the log's last term and the index of its last membership change. */
+  readonly version: LogBase
+  readonly members: readonly KnownMember[]
+  readonly longestLeaseMs: number
+}
+
+export interface KnownCluster extends KnownMembers {
+  readonly plan: ClusterPlan
+}
+
+/** The founder's id under which a replica voted in releases without a roster. Their data and answers still name it. */
+export interface Voter {
+  readonly id: PeerId
+  /** How many replicas have had this voter id before. */
+  readonly turn: number
+}
+
+export interface VoterReplica extends Member {
+  readonly voter: Voter
+}
+
+export interface ShownReplica extends Leaderships {
+  readonly id: PeerId
+  readonly storageId: string
+  /** The name of the cluster, or a hash of the way in which its replicas are found. */
+  readonly cluster: string
+  readonly expect: number
+  /** When the replica started, by its wall clock, in ms since 1970. */
+  readonly startedAt: number
+  readonly hasDisk: boolean
+  /** Null if the replica has no data. */
+  readonly plan: ClusterPlan | null
+  /** Whether the cluster of `plan` has begun, and this replica runs a Raft peer for it. */
+  readonly isMember: boolean
+  /** The last cluster that the replica has known, if any. Absent if its release has no roster. */
+  readonly known?: KnownCluster | null | undefined
+  /** Whether its peer is the Raft leader or follows one. */
+  readonly hasLeader?: boolean | undefined
+  readonly voter?: Voter | undefined
+  readonly voters?: readonly VoterReplica[] | undefined
+  /** Whether the replica is stopping or cannot write, either of which keeps it from being a founder. */
+  readonly isStopping?: boolean | undefined
+  /** The reason why the replica is in no cluster yet. */
+  readonly waits: string | null
+}
+
+const memberFields = { id, storageId: id, address: text(512), hasDisk: flag }
+const member = object<Member>(memberFields)
+export const clusterPlan = object<ClusterPlan>({
+  id,
+  cluster: text(64, 1),
+  founder: id,
+  members: list(member, 63),
+  tokenFloor: countTo(highestStart + 1),
+  waitMs: duration,
+})
+
+export const knownCluster = object<KnownCluster>({
+  plan: clusterPlan,
+  version: object({ term: count, index: count }),
+  voters: list(id, 63),
+  outgoing: optional(list(id, 63)),
+  members: list(object<KnownMember>({ ...memberFields, isStopping: flag, isGone: flag }), 63),
+  longestLeaseMs: duration,
+})
+
+export const voter = object<Voter>({ id, turn: count })
+export const voterReplicas = list(object<VoterReplica>({ ...memberFields, voter }), 63)
+
+export const shownReplica = object<ShownReplica>({
+  id,
+  storageId: id,
+  cluster: text(64, 1),
+  expect: count,
+  startedAt: duration,
+  hasDisk: flag,
+  plan: nullable(clusterPlan),
+  isMember: flag,
+  waits: nullable(text(16_384)),
+  voter: optional(voter),
+  voters: optional(voterReplicas),
+  known: optional(nullable(knownCluster)),
+  hasLeader: optional(flag),
+  isStopping: optional(flag),
+  highestToken: count,
+  longestLeaseMs: duration,
+})
+
+/** The answer from one address. `refused` means that nothing listens there, while a `silent` one may be a member. */
+export type Answer =
+  | { readonly is: 'replica'; readonly replica: ShownReplica }
+  | { readonly is: 'refused' }
+  | { readonly is: 'silent'; readonly reason: string; readonly kind?: FailureKind }
+
+/** The answers by address. */
+export type View = ReadonlyMap<string, Answer>
+
+export interface Located {
+  readonly address: string
+  readonly replica: ShownReplica
+}
+
+/** The id of a replica in Raft. It is its own, unless its log comes from a release without a roster. */
+export const peerIdOf = ({ id, voter: taken }: ShownReplica): PeerId => taken?.id ?? id
+
+/** Whether `a` is the newer plan, which is the one whose tokens guards accept. */
+export const isNewer = (a: ClusterPlan, b: ClusterPlan): boolean =>
+  a.tokenFloor > b.tokenFloor || (a.tokenFloor === b.tokenFloor && a.id > b.id)
+
+/** The clusters that run, the newest first. */
+export function plansIn(replicas: readonly Located[]): readonly ClusterPlan[] {
+  const plans = replicas.flatMap(({ replica: { plan, isMember } }) => (plan !== null && isMember ? plan : []))
+  return [...new Map(plans.map((plan) => [plan.id, plan])).values()].toSorted((a, b) =>
+    isNewer(a, b) ? -1 : 1,
+  )
+}
+
+/** The replicas that run a peer for this cluster. */
+export function membersIn(view: View, plan: ClusterPlan): readonly Located[] {
+  return replicasIn(view).filter(({ replica }) => replica.isMember && replica.plan?.id === plan.id)
+}
+
+/** Each replica once, although several addresses may lead to it. */
+export function replicasIn(view: View): readonly Located[] {
+  const found = new Map<string, Located>()
+  for (const [address, answer] of view) {
+    if (answer.is !== 'replica') continue
+    const key = `${answer.replica.storageId} ${answer.replica.startedAt}`
+    if (!found.has(key)) found.set(key, { address, replica: answer.replica })
+  }
+  return [...found.values()]
+}

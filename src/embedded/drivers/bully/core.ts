@@ -1,0 +1,154 @@
+/** One peer's core in the quorum variant of bully. */
+import type { CoreStart, SessionAddress } from '../../cluster/logless/core.ts'
+import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { ElectionStatus } from '../../cluster/wire/messages.ts'
+import { grantorSilenceMs } from '../../../lease/deadline.ts'
+import type { Timing } from '../../../lease/timing.ts'
+import { createBully } from '../../protocols/bully/create.ts'
+import { isSilent } from '../../protocols/bully/sessions.ts'
+import type { Bully } from '../../protocols/bully/state.ts'
+import { step } from '../../protocols/bully/step.ts'
+import type { BullyInput, BullyMessage, BullyRecord, SessionNews } from '../../protocols/bully/types.ts'
+import { holderOf, isFreed } from '../../protocols/bully/views.ts'
+import type { SessionKey } from '../../protocols/support/types.ts'
+import { silentSince } from '../../protocols/support/voter.ts'
+import type { BullyReply, BullyWrite } from './messages.ts'
+import {
+  PeerCore,
+  RANK_STEP_MS,
+  type CommonInput,
+  type OwnRequest,
+  type ProtocolEffect,
+  type Waiting,
+} from './peer-core.ts'
+
+type Effects = readonly ProtocolEffect<BullyMessage, BullyRecord>[]
+
+export class BullyCore extends PeerCore<BullyMessage, BullyRecord> {
+  readonly #bully: Bully
+  readonly #tokenBase: bigint
+
+  constructor(timing: Timing, tokenBase: bigint, start: CoreStart<BullyWrite>) {
+    const { self, incarnation, voters, startedAt, tokenFloor, records } = start
+    const { heartbeatMs } = timing
+    super(self, heartbeatMs)
+    this.#tokenBase = tokenBase
+    this.#bully = createBully(
+      {
+        self,
+        incarnation,
+        voters,
+        heartbeatMs,
+        startedAt,
+        rankStepMs: RANK_STEP_MS,
+        bounds: timing,
+        epochFloor: tokenFloor,
+      },
+      records.flatMap((write) => write.records),
+    )
+  }
+
+  protected run(input: BullyInput | CommonInput<BullyMessage>, now: number): Effects {
+    // Only the classic bully requests it.
+    if (input.type === 'persisted') return []
+    return step(this.#bully, input, now).map((effect) =>
+      effect.type === 'tell' ? { ...effect, news: replyOf(effect.news) } : effect,
+    )
+  }
+
+  protected runOwn({ session, host }: SessionAddress, request: OwnRequest, now: number): Effects {
+    switch (request.type) {
+      case 'open': {
+        const { epoch, id, leaseMs } = request
+        return this.run({ type: 'open', of: { session, epoch, id, leaseMs, host } }, now)
+      }
+      case 'keepalive':
+        return this.run({ type: 'keepalive', keepalive: { ...request, session } }, now)
+      case 'campaign': {
+        const of = this.#bully.local.get(session)?.facts
+        if (of === undefined) return []
+        const { type, election, tag, exclusivity, priority, metadata } = request
+        return this.run({ type, election, tag, stand: { of, exclusivity, priority, metadata } }, now)
+      }
+      case 'leave': {
+        const { heir, ...leave } = request
+        return this.run({ ...leave, session, ...(heir === null ? {} : { heir }) }, now)
+      }
+      case 'proclaim':
+        return this.run({ ...request, session }, now)
+      default:
+        return request satisfies never
+    }
+  }
+
+  protected knows(session: SessionKey): boolean {
+    return this.#bully.known.has(session)
+  }
+
+  protected leaderOf(election: string, now: number) {
+    const known = this.#bully.elections.get(election)
+    if (known === undefined || known.leader === null) return null
+    const { epoch, version, stand } = known.leader
+    const isOver = isFreed(this.#bully, known, known.leader) || this.#leftMs(election, now) === 0
+    return { epoch, version, leader: { id: stand.of.id, metadata: stand.metadata }, isOver }
+  }
+
+  protected waiting(election: string, now: number): readonly Waiting[] {
+    const { candidates, leader } = this.#bully.elections.get(election) ?? {}
+    return [...(candidates?.values() ?? [])]
+      .filter(({ of }) => !isSilent(this.#bully, of.session, now) && of.session !== leader?.stand.of.session)
+      .map(({ of, priority }) => ({ id: of.id, session: of.session, priority }))
+  }
+
+  protected names(): Iterable<string> {
+    return this.#bully.elections.keys()
+  }
+
+  protected statusOf(name: string, now: number): ElectionStatus | null {
+    const election = this.#bully.elections.get(name)
+    if (election === undefined || (election.leader === null && election.candidates.size === 0)) return null
+    const known = this.leaderOf(name, now)
+    const isLed = known !== null && !known.isOver && holderOf(this.#bully, election) !== null
+    const [candidate] = election.candidates.values()
+    return {
+      name,
+      exclusivity: (election.leader?.stand ?? candidate)?.exclusivity ?? 'time',
+      leader: isLed ? { ...known.leader, token: this.#tokenBase + BigInt(known.epoch) } : null,
+      heldMs: null,
+      expiresInMs: isLed ? this.#leftMs(name, now) : null,
+      waiting: this.waiting(name, now).map(({ id, priority }) => ({ id, priority })),
+      lastReason: null,
+    }
+  }
+
+  /**
+   * The time until this voter would withdraw from the leader, in ms, or 0 if the leader has already been silent for its
+   * lease.
+   */
+  #leftMs(election: string, now: number): number {
+    const of = this.#bully.elections.get(election)?.leader?.stand.of
+    const since = of === undefined ? null : silentSince(this.#bully.voter, of.session)
+    if (of === undefined || since === null) return 0
+    return Math.max(0, since + grantorSilenceMs(of.leaseMs, this.#bully.options.bounds) - now)
+  }
+
+  leaderships(): Leaderships {
+    const { elections, known, options } = this.#bully
+    let highestToken = options.epochFloor ?? 0
+    let longestLeaseMs = 0
+    for (const { highest } of elections.values()) highestToken = Math.max(highestToken, highest)
+    for (const { leaseMs } of known.values()) longestLeaseMs = Math.max(longestLeaseMs, leaseMs)
+    return { highestToken, longestLeaseMs }
+  }
+}
+
+function replyOf(news: SessionNews): BullyReply {
+  if (news.type !== 'support') return news
+  const { reply } = news
+  if (reply.type === 'keepalive-ack') {
+    const { epoch, sequence, voter, voterIncarnation } = reply
+    return { type: 'ack', ack: { epoch, sequence, voter, voterIncarnation } }
+  }
+  const { epoch, voter, reason } = reply
+  return { type: 'refusal', refusal: { epoch, voter, reason } }
+}

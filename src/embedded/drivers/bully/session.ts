@@ -1,0 +1,274 @@
+/** One session of a bully cluster. The peer in the same process campaigns on its behalf. */
+import { duplicateId } from '../../../errors.ts'
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import type { Timer } from '../../../seams/clock.ts'
+import { between } from '../../../seams/random.ts'
+import type { CandidacyRequest } from '../../../contract/backend.ts'
+import { silentSession } from '../embedded/refusals.ts'
+import type { CandidacyProtocol } from '../logless/candidacy.ts'
+import type { ProtocolOptions, SessionLife, SessionProtocol } from '../logless/engine.ts'
+import { Questions } from '../logless/questions.ts'
+import { RaftLiveness } from '../raft/liveness.ts'
+import { onlyPeersStand } from './peers-only.ts'
+import type { BullyReply, SessionRequest } from './messages.ts'
+
+/** The answers of the peer to a question. */
+type Outcome = 'known' | 'not-holder' | 'stands' | 'absent'
+
+interface Campaign {
+  readonly exclusivity: CandidacyRequest['exclusivity']
+  readonly tag: number
+}
+
+export class BullySession implements SessionProtocol<BullyReply> {
+  readonly #options: ProtocolOptions
+  readonly #self: PeerId
+  readonly #life: SessionLife<SessionRequest>
+  readonly #liveness: RaftLiveness
+  /** Unanswered questions, by tag. */
+  readonly #questions: Questions<number, Outcome>
+  /** The latest campaign for each election. */
+  readonly #campaigns = new Map<string, Campaign>()
+  #key: string
+  /** The number of the newest campaign or question. It identifies their answers. */
+  #tag = 0
+  /** The epoch that was requested last. */
+  #asked = 1
+  /** Since when this id has been refused, by `monotonicMs()`, or null if it is not. */
+  #refusedSince: number | null = null
+  /** The timer of the next attempt to open, while another process may still have the id. */
+  #again: Timer | null = null
+
+  /** @throws UNSUPPORTED for a process that is not a peer, because it can only observe */
+  constructor(options: ProtocolOptions, life: SessionLife<SessionRequest>) {
+    const { env, timing, voters, leaseMs, self, candidateId } = options
+    if (self === undefined) throw onlyPeersStand(candidateId)
+    this.#options = options
+    this.#self = self
+    this.#life = life
+    this.#key = this.#newKey()
+    this.#questions = new Questions({ clock: env.clock, leaseMs })
+    this.#liveness = new RaftLiveness(
+      { ...timing, clock: env.clock, voters, leaseMs },
+      {
+        keepalive: ({ epoch, sequence }) => this.#ask({ type: 'keepalive', epoch, sequence }),
+        reopen: (epoch) => this.#reopen(epoch),
+        renewed: (renewal) => life.renewed(renewal),
+        beats: () => false,
+        changeGateway: () => false,
+      },
+    )
+  }
+
+  get key(): string {
+    return this.#key
+  }
+
+  // ---- the peer of this process ---------------------------------------------------------------------------------
+
+  up(): void {
+    this.#open(1)
+  }
+
+  down(): void {}
+
+  heard(_from: PeerId, replies: readonly BullyReply[]): void {
+    const key = this.#key
+    // The session's key may change between two replies, and the remaining ones do not apply to the new key.
+    for (const reply of replies) if (this.#key === key) this.#heard(reply)
+  }
+
+  close(): void {
+    this.#ask({ type: 'close' })
+  }
+
+  stop(): void {
+    this.#again?.cancel()
+    this.#liveness.stop()
+    this.#questions.endAll(null)
+  }
+
+  #ask(request: SessionRequest): void {
+    if (this.#life.phase === 'over') return
+    this.#life.post({ type: 'ask', session: this.#key, to: this.#self, requests: [request] })
+  }
+
+  #heard(reply: BullyReply): void {
+    switch (reply.type) {
+      case 'opened':
+        this.#hasOpened(reply.epoch)
+        return
+      case 'duplicate':
+        this.#isDuplicate()
+        return
+      case 'over':
+        if (this.#life.phase === 'opening' || this.#life.phase === 'open') this.#hasEnded()
+        return
+      case 'ack':
+        this.#liveness.received({ type: 'keepalive-ack', session: this.#key, ...reply.ack })
+        return
+      case 'refusal':
+        this.#liveness.received({ type: 'keepalive-refusal', session: this.#key, ...reply.refusal })
+        return
+      case 'granted':
+      case 'waiting':
+      case 'refused':
+      case 'superseded':
+      case 'risen':
+        this.#concerning(reply)
+        return
+      case 'known':
+      case 'not-holder':
+        this.#questions.answered(reply.tag, reply.type)
+        return
+      case 'sought':
+        this.#questions.answered(reply.tag, reply.stands ? 'stands' : 'absent')
+        return
+      case 'closed':
+        this.#life.closed()
+        return
+      case 'state':
+        return
+      default:
+        reply satisfies never
+    }
+  }
+
+  // ---- opening --------------------------------------------------------------------------------------------------
+
+  #open(epoch: number): void {
+    const { candidateId: id, leaseMs } = this.#options
+    this.#asked = epoch
+    this.#ask({ type: 'open', epoch, id, leaseMs })
+  }
+
+  #hasOpened(epoch: number): void {
+    const { phase } = this.#life
+    if (phase === 'opening' && epoch === 1) {
+      this.#refusedSince = null
+      this.#liveness.opened(1)
+      this.#liveness.beat()
+      this.#life.opened()
+    } else if (phase === 'open') {
+      if (this.#liveness.renewal === null) this.#hasEnded()
+      else this.#liveness.moved(epoch)
+    }
+  }
+
+  /**
+   * Called when a minority of voters has withdrawn. The session moves to a new epoch only while it is still supported,
+   * because otherwise it may have been replaced, and would get its old elections back.
+   */
+  #reopen(epoch: number): void {
+    if (this.#life.phase !== 'open') return
+    if (this.#liveness.renewal === null) this.#hasEnded()
+    else if (this.#asked <= epoch) this.#open(epoch + 1)
+  }
+
+  #hasEnded(): void {
+    this.#life.fails('session-lost', silentSession())
+    this.#ask({ type: 'close' })
+    this.#life.stop()
+  }
+
+  /**
+   * Handles a refusal of the id. The other process may have just died, so the session fails only after the voters have
+   * had time to notice that.
+   */
+  #isDuplicate(): void {
+    if (this.#life.phase !== 'opening') return
+    const { clock, random } = this.#options.env
+    const { heartbeatMs } = this.#options.timing
+    this.#refusedSince ??= clock.monotonicMs()
+    if (clock.monotonicMs() - this.#refusedSince < 4 * heartbeatMs) {
+      this.#ask({ type: 'close' })
+      this.#key = this.#newKey()
+      // Wait a random time, so that one of two sessions that refuse each other retries first.
+      this.#again = clock.setTimer(between(random, heartbeatMs / 2, 1.5 * heartbeatMs), () => {
+        if (this.#life.phase === 'opening') this.#open(1)
+      })
+      return
+    }
+    this.#life.fails('refused', duplicateId(this.#options.candidateId))
+    this.#life.stop()
+  }
+
+  #newKey(): string {
+    return `${this.#options.candidateId}~${this.#options.env.random.id()}`
+  }
+
+  // ---- candidacies ----------------------------------------------------------------------------------------------
+
+  candidacy({ election, exclusivity, priority, metadata }: CandidacyRequest): CandidacyProtocol {
+    return {
+      campaign: () => {
+        const tag = this.#nextTag()
+        this.#campaigns.set(election, { exclusivity, tag })
+        this.#ask({ type: 'campaign', election, exclusivity, priority, metadata, tag })
+      },
+      leave: async (heir, signal) => {
+        const known = await this.#question(signal, (tag) => ({ type: 'leave', election, heir, tag }))
+        return known !== null
+      },
+      stands: async (to, signal) => {
+        const sought = await this.#question(signal, (tag) => ({ type: 'seek', election, to, tag }))
+        return sought === null ? null : sought === 'stands'
+      },
+      proclaim: async (news, signal) => {
+        const outcome = await this.#question(signal, (tag) => ({
+          type: 'proclaim',
+          election,
+          metadata: news,
+          tag,
+        }))
+        if (outcome === null) return 'unknown'
+        return outcome === 'known' ? 'done' : 'was-not-holder'
+      },
+      over: () => void this.#campaigns.delete(election),
+    }
+  }
+
+  #nextTag(): number {
+    return (this.#tag += 1)
+  }
+
+  #question(
+    signal: AbortSignal | undefined,
+    requestOf: (tag: number) => SessionRequest,
+  ): Promise<Outcome | null> {
+    const tag = this.#nextTag()
+    return this.#questions.ask(tag, { signal, send: () => this.#ask(requestOf(tag)) })
+  }
+
+  #concerning(
+    reply: Extract<BullyReply, { type: 'granted' | 'waiting' | 'refused' | 'superseded' | 'risen' }>,
+  ): void {
+    const { election } = reply
+    const candidacy = this.#life.candidacies.get(election)
+    if (candidacy === undefined) return
+    const campaign = this.#campaigns.get(election)
+    switch (reply.type) {
+      case 'waiting':
+        candidacy.waiting()
+        return
+      case 'granted':
+        // A grant with a different tag belongs to an earlier candidacy, which has released it.
+        if (campaign?.tag === reply.tag) candidacy.granted(reply.epoch)
+        return
+      case 'superseded':
+        if (candidacy.token !== reply.epoch) return
+        // Stop the leader first, because classic bully announces the merge as soon as it receives `leave`.
+        candidacy.lost('superseded')
+        this.#ask({ type: 'leave', election, heir: null, tag: this.#nextTag() })
+        return
+      case 'risen':
+        candidacy.rose(reply.epoch)
+        return
+      case 'refused':
+        if (campaign !== undefined) candidacy.refused(campaign.exclusivity === 'time' ? 'token' : 'time')
+        return
+      default:
+        reply satisfies never
+    }
+  }
+}

@@ -1,0 +1,200 @@
+/**
+ * The client side of the memos that an embedded cluster's peers keep. Each election has a register that a majority
+ * reads and writes (Attiya, Bar-Noy and Dolev, "Sharing memory robustly in message-passing systems", 1995). Only
+ * leaders write, and their tokens order the versions.
+ */
+import type { MemoVersion } from '../../cluster/wire/fields.ts'
+import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.ts'
+import { isMandateError, MandateError } from '../../../errors.ts'
+import { majoritySize } from '../../protocols/quorum/majority.ts'
+import type { Clock } from '../../../seams/clock.ts'
+import { settledOrAborted } from '../../../waiting/abort.ts'
+import { allowManyListeners } from '../../../waiting/call-signal.ts'
+import { deferred } from '../../../waiting/deferred.ts'
+import { pause } from '../../../waiting/pause.ts'
+import type { BackendEnv, Cancellable, Memo, MemoChange } from '../../../contract/backend.ts'
+import { SHOWN_MEMO } from '../../../contract/memo.ts'
+import type { ClusterAccess } from './cluster-access.ts'
+import { MemoTally } from './memo-tally.ts'
+
+/** The timeout for an answer, which may have to wait for an election among the peers. */
+const ANSWER_MS = 4000
+/** The first delay after a peer has failed to store a memo. It doubles with each failure. */
+const PASS_PAUSE_MS = 250
+const PASS_TRIES = 8
+/** How many memos are sent at a time, over one connection. */
+const PASS_AT_ONCE = 16
+
+/** Answers that were given while votes moved may not add up, so the peers are asked again. */
+const MOVING_TRIES = 5
+
+const DISK_HINT = "if a peer that gave no answer is running, check that it can write its file 'memos'"
+
+type Answers = readonly (MemoVersion | undefined)[]
+
+export class PeerMemos implements Memo {
+  readonly #peers: Readonly<Record<string, string>>
+  readonly #ask: ClusterAccess<never, never, never>['ask']
+  /** The newest version of each election's memo that this process has seen or written. */
+  readonly #known = new Map<string, MemoVersion>()
+  /** The memos that the latest `passOn` is sending to each peer. */
+  readonly #passing = new Map<string, Memos['all']>()
+  readonly #closed = new AbortController()
+  #reportOnce: BackendEnv['report'] | undefined
+
+  constructor(
+    peers: Readonly<Record<string, string>>,
+    ask: ClusterAccess<never, never, never>['ask'],
+    report?: BackendEnv['report'],
+  ) {
+    this.#reportOnce = report
+    this.#peers = peers
+    this.#ask = ask
+    // Each request to each peer adds a listener.
+    allowManyListeners(this.#closed.signal)
+  }
+
+  async read(election: string, { signal }: Cancellable): Promise<string | null> {
+    const answers = await settledOrAborted(this.#exchange(election), signal)
+    const newest = answers.reduce(newerOf, this.#known.get(election))
+    if (newest === undefined) return null
+    this.#known.set(election, newest)
+    // Write the newest version back first, so that every later majority sees what this process acts on.
+    if (answers.some((answer) => newerOf(answer, newest) !== answer))
+      await settledOrAborted(this.#writeBack(election, newest), signal)
+    return newest.text
+  }
+
+  /** With an observer key this write is refused. That is safe, because such a process never becomes leader. */
+  async #writeBack(election: string, newest: MemoVersion): Promise<void> {
+    try {
+      await this.#exchange(election, newest)
+    } catch (error) {
+      if (!isMandateError(error, 'FORBIDDEN')) throw error
+    }
+  }
+
+  async write(election: string, { from, to, token }: MemoChange, { signal }: Cancellable): Promise<void> {
+    const known = this.#known.get(election)
+    if ((known?.text ?? null) !== from) return
+    if (known !== undefined && token < known.token) throw overtaken(token, known.token)
+    const next = { token, number: (known?.number ?? 0) + 1, text: to }
+    this.#known.set(election, next)
+    await settledOrAborted(this.#exchange(election, next), signal)
+  }
+
+  /**
+   * Gives the memos of this process's peer to another one, which may be new or may have been away. Otherwise a majority
+   * could come to consist of peers that never had them. Never rejects.
+   */
+  async passOn(peer: string, memos: Memos['all'], clock: Clock): Promise<void> {
+    const { signal } = this.#closed
+    this.#passing.set(peer, memos)
+    try {
+      for (let next = 0, failures = 0; next < memos.length && failures < PASS_TRIES;) {
+        if (await this.#give(peer, memos.slice(next, next + PASS_AT_ONCE))) next += PASS_AT_ONCE
+        else await pause(clock, PASS_PAUSE_MS * 2 ** failures++, signal)
+        // The peer has connected again, and another call has begun.
+        if (this.#passing.get(peer) !== memos) return
+      }
+    } catch {
+      // This process is closing.
+    }
+    this.#passing.delete(peer)
+  }
+
+  /** Resolves with true once a majority of `voters` has taken all `memos`. Never rejects. */
+  copyTo(voters: readonly string[], memos: Memos['all']): Promise<boolean> {
+    const { promise, resolve } = deferred<boolean>()
+    let missing = majoritySize(voters.length)
+    const copies = voters.map(async (peer) => {
+      for (let next = 0; next < memos.length; next += PASS_AT_ONCE)
+        if (!(await this.#give(peer, memos.slice(next, next + PASS_AT_ONCE)))) return
+      if (--missing === 0) resolve(true)
+    })
+    void Promise.allSettled(copies).then(() => resolve(false))
+    return promise
+  }
+
+  async #give(peer: string, memos: Memos['all']): Promise<boolean> {
+    const { signal } = this.#closed
+    const answers = await Promise.all(
+      memos.map(([election, newest]) =>
+        this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } }),
+      ),
+    )
+    return answers.every((answer) => 'status' in answer && answer.status.peer === peer && counts(answer))
+  }
+
+  close(): void {
+    this.#closed.abort()
+  }
+
+  /** Sends `newest` to all peers, and resolves with the versions that a majority holds afterwards. */
+  #exchange(election: string, newest?: MemoVersion, tries = MOVING_TRIES): Promise<Answers> {
+    const { promise, resolve, reject } = deferred<Answers>()
+    const peers = Object.keys(this.#peers)
+    const tally = new MemoTally(peers)
+    const silent: string[] = []
+    let hasTimedOut = false
+    let refusals = 0
+    const question = {
+      election,
+      timeoutMs: ANSWER_MS,
+      signal: this.#closed.signal,
+      memo: newest === undefined ? {} : { newest },
+    }
+    const asked = peers.map(async (peer) => {
+      const answer = await this.#ask(peer, question)
+      if ('reason' in answer) {
+        hasTimedOut ||= answer.kind === 'timeout'
+        if (newest !== undefined && answer.kind === 'permissions' && ++refusals >= majoritySize(peers.length))
+          reject(new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason }))
+        return void silent.push(`${peer}: ${answer.reason}`)
+      }
+      if (!counts(answer)) return
+      if (answer.memo === undefined) this.#reportOld(peer)
+      tally.add(answer)
+      const { quorum } = tally
+      if (quorum !== undefined) resolve(quorum.map((each) => versionIn(each, election)))
+    })
+    void Promise.allSettled(asked).then(() => {
+      if (tally.quorum !== undefined) return
+      if (tally.haveVotesMoved && tries > 1)
+        return void this.#exchange(election, newest, tries - 1).then(resolve, reject)
+      const reason = tally.shortfall
+      const hint = hasTimedOut ? [DISK_HINT] : []
+      reject(new MandateError('BACKEND_UNAVAILABLE', [reason, ...silent.toSorted(), ...hint].join('; '), {}))
+    })
+    return promise
+  }
+
+  #reportOld(peer: string): void {
+    const message = `peer ${peer} runs a version that does not record job ticks, so the next leader may run a tick again: upgrade all peers`
+    const error = new MandateError('UNSUPPORTED', message, { feature: 'memo' })
+    this.#reportOnce?.({ during: 'keeping the ticks of a schedule', error })
+    this.#reportOnce = undefined
+  }
+}
+
+function overtaken(token: bigint, newest: bigint): MandateError {
+  const message =
+    `the job record has the token ${newest}, above this leader's ${token}. If this persists, the cluster was reinitialized ` +
+    "with a clock that was set back: stop all peers and replicas, and delete the file 'memos' in each data directory. The last tick of each job may then run again"
+  return new MandateError('BACKEND_UNAVAILABLE', message, {})
+}
+
+/** A peer of an earlier version keeps no memo, and neither does one that waits to take part in the cluster. */
+function counts({ memo, status }: TellStatus): boolean {
+  return memo === undefined ? status.quorum : memo.quorums?.length !== 0
+}
+
+/** Replicas of earlier versions show their memo in the metadata of the leader. */
+function versionIn({ memo, status }: TellStatus, election: string): MemoVersion | undefined {
+  const leader = status.elections.find(({ name }) => name === election)?.leader
+  const text = leader?.metadata[SHOWN_MEMO]
+  return newerOf(
+    memo?.newest,
+    leader && text !== undefined ? { token: leader.token, number: 0, text } : undefined,
+  )
+}

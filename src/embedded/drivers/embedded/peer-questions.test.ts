@@ -1,0 +1,72 @@
+import { expect, it } from 'vitest'
+import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
+import type { AskStatus } from '../../cluster/wire/memos.ts'
+import { manualClock } from '../../../testing/manual-clock.ts'
+import { PeerQuestions } from './peer-questions.ts'
+import type { Problem } from '../../../errors/kinds.ts'
+
+const refused: Problem = { kind: 'unreachable', reason: 'connection refused' }
+
+function stage() {
+  const clock = manualClock()
+  const link = { sent: [] as AskStatus[], isClosed: false }
+  let peer!: GatewayLinkEvents<{ readonly type: string; readonly id: number }>
+  let unreachable!: (problem: Problem) => void
+  const questions = new PeerQuestions(
+    (told) => (events) => {
+      ;[unreachable, peer] = [told, events]
+      const send = (message: AskStatus): void => void link.sent.push(message)
+      return { host: null, beats: false, send, change: () => undefined, close: () => (link.isClosed = true) }
+    },
+    clock,
+  )
+  const ask = (election: string) =>
+    questions.ask({ election, memo: {}, signal: undefined, timeoutMs: 1000, connectedMs: undefined })
+  return { clock, link, peer, unreachable, questions, ask }
+}
+
+it('questions that overlap share a link, which closes after the last answer', async () => {
+  const { clock, link, peer, questions, ask } = stage()
+  const jobs = ask('jobs')
+  peer.up()
+  const mails = ask('mails')
+  expect(link.sent).toMatchObject([
+    { id: 1, election: 'jobs' },
+    { id: 2, election: 'mails' },
+  ])
+  peer.message({ type: 'status', id: 2 })
+  expect([await mails, link.isClosed]).toEqual([{ type: 'status', id: 2 }, false])
+  peer.message({ type: 'status', id: 1 })
+  expect([await jobs, link.isClosed]).toEqual([{ type: 'status', id: 1 }, true])
+  expect([questions.hasRoom, clock.pendingTimers()]).toEqual([false, 0])
+})
+
+it('a link that left a question unanswered takes no new one, because it may be dead', async () => {
+  const { clock, peer, questions, ask } = stage()
+  const first = ask('jobs')
+  peer.up()
+  await clock.advanceAsync(500)
+  void ask('mails')
+  expect(questions.hasRoom).toBe(true)
+  await clock.advanceAsync(500)
+  expect([await first, questions.hasRoom]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
+})
+
+it('open questions are repeated on a new connection, and end if there is none', async () => {
+  const { link, peer, unreachable, ask } = stage()
+  const answers = [ask('jobs'), ask('mails')]
+  peer.up()
+  peer.down('closed')
+  peer.up()
+  expect(link.sent.map(({ id }) => id)).toEqual([1, 2, 1, 2])
+  unreachable(refused)
+  expect(await Promise.all(answers)).toEqual([refused, refused])
+})
+
+it('a slow DNS server is not mistaken for a silent peer', async () => {
+  const { clock, peer, ask } = stage()
+  const answer = ask('jobs')
+  peer.resolving?.(true)
+  await clock.advanceAsync(1000)
+  expect(await answer).toMatchObject({ kind: 'unknown-host' })
+})

@@ -1,0 +1,168 @@
+/** The candidacies of one Paxos session: their requests to the proposer, and its answers. */
+import {
+  campaign,
+  leave,
+  proclaim,
+  seek,
+  type Proposer,
+  type ProposerEffect,
+} from '../../protocols/paxos/proposer/proposer.ts'
+import { electionInstance } from '../../protocols/paxos/proposer/state.ts'
+import type { Instance } from '../../protocols/paxos/types.ts'
+import type { Clock, Instant, Timer } from '../../../seams/clock.ts'
+import type { CandidacyRequest } from '../../../contract/backend.ts'
+import type { CandidacyProtocol } from '../logless/candidacy.ts'
+import type { SessionLife } from '../logless/engine.ts'
+import { Questions } from '../logless/questions.ts'
+
+/**
+ * The most candidacies that campaign at a time. With thousands, their answers would take longer than the lease, and
+ * everything that they won would expire.
+ */
+const ASKING_MAX = 200
+
+export interface CandidaciesOptions {
+  readonly clock: Clock
+  readonly leaseMs: number
+  readonly proposer: Proposer<Instant>
+  readonly life: Pick<SessionLife<never>, 'phase' | 'candidacies'>
+  readonly execute: (effects: readonly ProposerEffect[]) => void
+}
+
+export type CandidacyEffect = Extract<
+  ProposerEffect,
+  { type: 'won' | 'lost' | 'refused' | 'waiting' | 'sought' | 'proclaimed' }
+>
+
+export class PaxosCandidacies {
+  readonly #options: CandidaciesOptions
+  /** Pending releases, by instance and ballot, because a later candidacy may already be in the same election. */
+  readonly #leavings: Questions<string, true>
+  readonly #seekings: Questions<string, boolean>
+  /** Pending metadata changes, by instance and revision. */
+  readonly #proclamations: Questions<string, boolean>
+  /** Campaigns that have no answer yet. */
+  readonly #asking = new Set<Instance>()
+  /** Campaigns that have not begun yet. */
+  readonly #toAsk = new Map<Instance, () => void>()
+  /** Campaigns that have begun since the last pause. */
+  #begun = 0
+  #pause: Timer | undefined
+
+  constructor(options: CandidaciesOptions) {
+    this.#options = options
+    this.#leavings = new Questions(options)
+    this.#seekings = new Questions(options)
+    this.#proclamations = new Questions(options)
+  }
+
+  add({ election, exclusivity, priority, metadata }: CandidacyRequest): CandidacyProtocol {
+    const { clock, proposer, life, execute } = this.#options
+    const instance = electionInstance(election)
+    return {
+      campaign: () => {
+        this.#toAsk.set(instance, () => {
+          if (life.phase !== 'open') return
+          const request = { instance, exclusivity, priority, metadata }
+          execute(campaign(proposer, request, clock.monotonicMs()))
+        })
+        this.campaignNext()
+      },
+      leave: async (heir, signal) => {
+        this.#toAsk.delete(instance)
+        this.answered(instance)
+        const ballot = proposer.campaigns.get(instance)?.highest
+        // The session is over or has just lost the election, so there is nothing to release.
+        if (ballot === undefined || life.phase === 'closing' || life.phase === 'over') return true
+        const send = (): void => execute(leave(proposer, instance, heir))
+        return (await this.#leavings.ask(instance, { number: ballot, signal, send })) ?? false
+      },
+      stands: async (candidate, signal) => {
+        if (this.#seekings.isOpen(instance)) return null
+        const send = (): void => execute(seek(proposer, instance, candidate))
+        return this.#seekings.ask(instance, { signal, send })
+      },
+      proclaim: async (news, signal) => {
+        const proclaimed = proclaim(proposer, instance, news)
+        if (proclaimed === null) return 'was-not-holder'
+        const { revision: number, effects } = proclaimed
+        const send = (): void => execute(effects)
+        const isDone = await this.#proclamations.ask(instance, { number, signal, send })
+        if (isDone === null) return 'unknown'
+        return isDone ? 'done' : 'was-not-holder'
+      },
+      over: () => {
+        this.#seekings.answered(instance, false)
+        this.#proclamations.answered(instance, false)
+      },
+    }
+  }
+
+  /** Begins waiting campaigns as long as there is room. */
+  campaignNext(): void {
+    for (const [instance, ask] of this.#toAsk) {
+      if (this.#asking.size >= ASKING_MAX) return
+      if (this.#begun >= ASKING_MAX) return this.#letTimersRun()
+      this.#begun += 1
+      this.#toAsk.delete(instance)
+      this.#asking.add(instance)
+      ask()
+    }
+  }
+
+  /** Yields to the event loop. A lone peer answers in microtasks, so campaigns could starve the keepalive timer. */
+  #letTimersRun(): void {
+    this.#pause ??= this.#options.clock.setTimer(0, () => {
+      this.#pause = undefined
+      this.#begun = 0
+      this.campaignNext()
+    })
+  }
+
+  /** Frees the slots of unanswered campaigns, so that others can begin. */
+  stopWaiting(): void {
+    this.#asking.clear()
+  }
+
+  /** The cluster has answered a campaign, or does not need to any more. */
+  answered(instance: Instance): void {
+    if (this.#asking.delete(instance)) this.campaignNext()
+  }
+
+  left(instance: Instance, ballot: number): void {
+    this.#leavings.answered(instance, true, ballot)
+  }
+
+  received(election: string, effect: CandidacyEffect): void {
+    const candidacy = this.#options.life.candidacies.get(election)
+    if (candidacy === undefined) return
+    switch (effect.type) {
+      case 'waiting':
+        candidacy.waiting()
+        return
+      case 'won':
+        candidacy.granted(effect.token)
+        return
+      case 'lost':
+        if (candidacy.token !== null) candidacy.lost(effect.reason)
+        return
+      case 'refused':
+        candidacy.refused(effect.exclusivity)
+        return
+      case 'sought':
+        this.#seekings.answered(effect.instance, effect.waits)
+        return
+      case 'proclaimed':
+        this.#proclamations.answered(effect.instance, true, effect.revision)
+        return
+      default:
+        effect satisfies never
+    }
+  }
+
+  /** The session is over, and releases everything with it. */
+  stop(): void {
+    this.#pause?.cancel()
+    this.#leavings.endAll(true)
+  }
+}

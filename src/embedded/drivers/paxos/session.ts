@@ -1,0 +1,302 @@
+/**
+ * One session of a Paxos cluster. It runs a proposer, and passes its results to the candidacies. The session opens by
+ * winning the instance of its candidate id, so a second process with that id finds it taken.
+ */
+import { NamedTimers } from '../../cluster/peer/timers.ts'
+import { MandateError, duplicateId } from '../../../errors.ts'
+import { grantorSilenceMs } from '../../../lease/deadline.ts'
+import { clientLeaseRefusal, longestClientLeaseMs } from '../../../lease/timing-rules.ts'
+import {
+  beat,
+  campaign,
+  createProposer,
+  leave,
+  received,
+  wake,
+  type Moment,
+  type Proposer,
+  type ProposerEffect,
+} from '../../protocols/paxos/proposer/proposer.ts'
+import { electionOf, idInstance } from '../../protocols/paxos/proposer/state.ts'
+import type { Instance, PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
+import { majoritySize } from '../../protocols/quorum/majority.ts'
+import type { PeerId } from '../../protocols/quorum/types.ts'
+import { supportedSince } from '../../protocols/support/holder.ts'
+import type { Instant, Timer } from '../../../seams/clock.ts'
+import { between } from '../../../seams/random.ts'
+import type { CandidacyRequest, Renewal } from '../../../contract/backend.ts'
+import type { CandidacyProtocol } from '../logless/candidacy.ts'
+import type { ProtocolOptions, SessionLife, SessionProtocol } from '../logless/engine.ts'
+import { GatewayTimeout } from '../embedded/gateway-timeout.ts'
+import { LateRenewals } from '../embedded/slow-link.ts'
+import { isUnexpired } from '../../../runtime/session/renewals.ts'
+import { RequestBatcher } from '../logless/request-batcher.ts'
+import { PaxosCandidacies } from './candidacies.ts'
+import { JumpPause } from './jump-pause.ts'
+
+/** The shortest delay between the attempts of consecutive ranks, in ms. It grows to three round trips if needed. */
+const STEP_MS = 10
+/** A session without answers from a majority stays quiet for a lease plus this many heartbeats. */
+const QUIET_HEARTBEATS = 6
+/** A candidacy without an answer delays others for at most this many heartbeats. */
+const ASKING_HEARTBEATS = 10
+/** The most characters of metadata that are proposed in one heartbeat. More would overflow the connection, which then closes. */
+const METADATA_PER_BEAT = 512 * 1024
+
+export class PaxosSession implements SessionProtocol<PaxosReply> {
+  readonly key: string
+  readonly #options: ProtocolOptions
+  readonly #life: SessionLife<PaxosRequest>
+  readonly #proposer: Proposer<Instant>
+  readonly #outgoing: RequestBatcher<PaxosRequest>
+  readonly #timers: NamedTimers
+  readonly #patience: GatewayTimeout
+  readonly #candidacies: PaxosCandidacies
+  readonly #pause: JumpPause
+  readonly #closedBy = new Set<PeerId>()
+  #beatTimer: Timer | null = null
+  #renewal: Renewal | null = null
+  #isUp = false
+  #metadataLeft = METADATA_PER_BEAT
+  readonly #late: LateRenewals
+
+  constructor(options: ProtocolOptions, life: SessionLife<PaxosRequest>) {
+    const { env, timing, candidateId, leaseMs, voters } = options
+    const { clock } = env
+    const { heartbeatMs } = timing
+    this.#options = options
+    this.#life = life
+    this.key = `${candidateId}~${env.random.id()}`
+    this.#timers = new NamedTimers(clock)
+    this.#late = new LateRenewals(env, { heartbeatMs, leaseMs })
+    this.#patience = new GatewayTimeout({ clock, heartbeatMs })
+    this.#proposer = createProposer({
+      session: this.key,
+      id: candidateId,
+      leaseMs,
+      configuration: { voters },
+      heartbeatMs,
+      stepMs: STEP_MS,
+      patience: Math.ceil(leaseMs / heartbeatMs) + 1,
+      quietMs: grantorSilenceMs(leaseMs, timing) + QUIET_HEARTBEATS * heartbeatMs,
+    })
+    this.#candidacies = new PaxosCandidacies({
+      clock,
+      leaseMs,
+      life,
+      proposer: this.#proposer,
+      execute: (effects) => this.#execute(effects),
+    })
+    this.#pause = new JumpPause(clock, timing, {
+      // One of the held instances is the candidate id.
+      leads: () => life.phase === 'open' && this.#proposer.held > 1,
+      // Repeating this renewal makes the leaders check their deadline, and stop.
+      jumped: (renewal) => life.renewed(renewal),
+    })
+    this.#outgoing = new RequestBatcher(this.key, life.post, {
+      soon: options.soon,
+      metadataOf: (request) => (request.type === 'propose' ? request.owner.metadata : undefined),
+    })
+  }
+
+  // ---- the link -------------------------------------------------------------------------------------------------
+
+  up(): void {
+    this.#isUp = true
+    this.#patience.restart()
+    const { phase } = this.#life
+    if (phase === 'opening' || phase === 'open') this.#beat()
+    else if (phase === 'closing') this.#askToClose()
+  }
+
+  down(): void {
+    this.#isUp = false
+  }
+
+  heard(from: PeerId, replies: readonly PaxosReply[]): void {
+    this.#pause.run(this.#renewal, () => this.#receive(from, replies))
+  }
+
+  #receive(from: PeerId, replies: readonly PaxosReply[]): void {
+    if (this.#life.phase === 'over') return
+    const isClosing = this.#life.phase === 'closing'
+    for (const reply of replies) {
+      if (reply.type === 'closed') this.#isClosedBy(from)
+      // While closing, ignore other replies. A request sent in response could arrive after the close and retake an
+      // instance.
+      else if (!isClosing || reply.type === 'released')
+        this.#execute(received(this.#proposer, from, reply, this.#moment()))
+    }
+  }
+
+  candidacy(request: CandidacyRequest): CandidacyProtocol {
+    return this.#candidacies.add(request)
+  }
+
+  // ---- the end --------------------------------------------------------------------------------------------------
+
+  close(): void {
+    // Release whatever a proposal in flight may still win. Everything else is released with the session.
+    for (const { instance, phase } of [...this.#proposer.campaigns.values()])
+      if (phase !== 'held') this.#execute(leave(this.#proposer, instance))
+    this.#askToClose()
+    // The process may be exiting, in which case no microtask would send the batch.
+    this.#outgoing.flush()
+  }
+
+  stop(): void {
+    this.#beatTimer?.cancel()
+    this.#timers.stop()
+    this.#candidacies.stop()
+  }
+
+  #askToClose(): void {
+    this.#outgoing.add(null, { type: 'close' })
+  }
+
+  #isClosedBy(acceptor: PeerId): void {
+    if (this.#life.phase !== 'closing') return
+    this.#closedBy.add(acceptor)
+    if (this.#closedBy.size >= majoritySize(this.#options.voters.length)) this.#life.closed()
+  }
+
+  // ---- time -----------------------------------------------------------------------------------------------------
+
+  get #now(): number {
+    return this.#options.env.clock.monotonicMs()
+  }
+
+  #moment(): Moment {
+    const { env, timing } = this.#options
+    const lapsed = this.#renewal !== null && !isUnexpired(this.#renewal, env.clock, timing)
+    return { now: this.#now, lapsed }
+  }
+
+  #beat(): void {
+    const { clock } = this.#options.env
+    const { phase } = this.#life
+    this.#beatTimer?.cancel()
+    if (phase === 'over') return
+    this.#beatTimer = clock.setTimer(this.#options.timing.heartbeatMs, () => this.#beat())
+    if (phase === 'closing') return this.#askToClose()
+    if (this.#pause.update(this.#renewal) || this.#life.phase === 'over') return
+    this.#metadataLeft = METADATA_PER_BEAT
+    const isFirst = this.#proposer.holder.lastSequence === 0
+    // Read the clock first, so that a delay before sending can only make the deadline earlier.
+    const instant = clock.holderInstant()
+    this.#execute(beat(this.#proposer, { instant, ...this.#moment() }))
+    if (isFirst) this.#open()
+    if (this.#proposer.holder.lastSequence % ASKING_HEARTBEATS === 0) this.#candidacies.stopWaiting()
+    this.#candidacies.campaignNext()
+    this.#patience.check(() => this.#forsake())
+  }
+
+  #wake(instance: Instance): void {
+    if (this.#life.phase !== 'over') this.#execute(wake(this.#proposer, instance, this.#moment()))
+  }
+
+  #open(): void {
+    const instance = idInstance(this.#options.candidateId)
+    this.#execute(
+      // Holding an id is not a leadership, so evidence of death may free it at once.
+      campaign(this.#proposer, { instance, exclusivity: 'token', priority: 0, metadata: {} }, this.#now),
+    )
+  }
+
+  /**
+   * Called if no majority answers. The peer of a client may be cut off from the others, or the lease may be so long
+   * that no peer answers.
+   */
+  #forsake(): boolean {
+    const { self, leaseMs, timing } = this.#options
+    const max = longestClientLeaseMs(timing)
+    if (this.#isUp && this.#life.phase === 'opening' && self === undefined && leaseMs > max) {
+      const { code, message, details } = clientLeaseRefusal(leaseMs, max)
+      this.#fails(new MandateError(code, message, details))
+    } else if (this.#isUp) this.#life.changePeer('no majority of the peers answers through this one')
+    return this.#isUp
+  }
+
+  #renewed(): void {
+    const since = supportedSince(this.#proposer.holder)
+    if (since === null) return
+    this.#patience.answered()
+    this.#renewal = { sentAt: since, grantedMs: this.#options.leaseMs }
+    this.#late.note(this.#moment().lapsed)
+    this.#life.renewed(this.#renewal)
+  }
+
+  // ---- the proposer ---------------------------------------------------------------------------------------------
+
+  #execute(effects: readonly ProposerEffect[]): void {
+    for (const effect of effects) this.#carryOut(effect)
+  }
+
+  #carryOut(effect: ProposerEffect): void {
+    switch (effect.type) {
+      case 'send':
+        if (this.#hasRoomFor(effect.request)) this.#outgoing.add(effect.to, effect.request)
+        return
+      case 'renewed':
+        this.#renewed()
+        return
+      case 'arm': {
+        const delayMs = between(this.#options.env.random, effect.minMs, effect.maxMs)
+        const { instance } = effect
+        this.#timers.cancel(instance)
+        this.#timers.set(instance, delayMs, () => this.#pause.run(this.#renewal, () => this.#wake(instance)))
+        return
+      }
+      case 'disarm':
+        this.#timers.cancel(effect.instance)
+        return
+      case 'duplicate':
+        this.#isDuplicate(effect.silentMs)
+        return
+      case 'left':
+        this.#candidacies.left(effect.instance, effect.ballot)
+        return
+      case 'won':
+      case 'lost':
+      case 'refused':
+      case 'waiting':
+      case 'sought':
+      case 'proclaimed': {
+        this.#candidacies.answered(effect.instance)
+        const election = electionOf(effect.instance)
+        if (election === null) this.#concerningOwnId(effect.type)
+        else this.#candidacies.received(election, effect)
+        return
+      }
+      default:
+        effect satisfies never
+    }
+  }
+
+  /** A proposal beyond this heartbeat's budget is dropped like a lost message, and the proposer repeats it. */
+  #hasRoomFor(request: PaxosRequest): boolean {
+    if (request.type !== 'propose') return true
+    const { length } = JSON.stringify(request.owner.metadata)
+    if (length > this.#metadataLeft) return false
+    this.#metadataLeft -= length
+    return true
+  }
+
+  #concerningOwnId(type: ProposerEffect['type']): void {
+    if (type === 'won') this.#life.opened()
+    // This session was silent for so long that another process took the id.
+    if (type === 'lost') this.#isDuplicate(0)
+  }
+
+  #isDuplicate(silentMs: number): void {
+    const seen = ` (last seen ${Math.round(silentMs)} ms ago)`
+    this.#fails(duplicateId(this.#options.candidateId, undefined, seen))
+  }
+
+  #fails(error: MandateError): void {
+    this.#life.fails(this.#life.phase === 'open' ? 'session-lost' : 'refused', error)
+    this.#askToClose()
+    this.#outgoing.flush()
+    this.#life.stop()
+  }
+}

@@ -1,0 +1,147 @@
+/** Repeats a membership change request to the Raft leader until it is committed. */
+import type { ErrorReply, PeerStatus } from '../../cluster/wire/messages.ts'
+import type { MembersRequest } from '../../cluster/raft/member-changes.ts'
+import { MandateError } from '../../../errors.ts'
+import type { Clock } from '../../../seams/clock.ts'
+import type { BackgroundFailure, Cancellable } from '../../../contract/backend.ts'
+import type { ClusterView } from '../embedded/cluster-view.ts'
+import { missingQuorum, quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
+import { isPeerId } from '../embedded/options.ts'
+import { checkOptions, isText, type OptionRules } from '../../../contract/option-problems.ts'
+import { pause } from '../../../waiting/pause.ts'
+import { requestWithin } from '../../../waiting/within.ts'
+import type { MembersChange } from './raft-backend.ts'
+import { invalidOption } from '../../../input/invalid-option.ts'
+import { unknownOptions } from '../../../input/unknown-options.ts'
+import { isAddress } from '../../../input/address.ts'
+
+export interface MembersAccess {
+  readonly clock: Clock
+  readonly pauseMs: number
+  status(o: Cancellable): Promise<ClusterView>
+  readonly report?: (failure: BackgroundFailure) => void
+  /** Resolves with null once the change is committed. */
+  ask(leader: string, change: MembersRequest, o: Cancellable): Promise<ErrorReply | null>
+}
+
+/** The timeout for one request, after which another peer may be the leader. */
+const ASK_MS = 2000
+
+/** Checked here, because the Raft leader validates only requests that arrive over the network. */
+const CHANGE_RULES: OptionRules<MembersChange> = {
+  add: [
+    (value: unknown) => Object.prototype.toString.call(value) === '[object Object]',
+    "an object such as { d: 'host:7401' }",
+  ],
+  remove: [(value: unknown) => Array.isArray(value) && value.every(isText), "a list of ids such as ['c']"],
+}
+
+/** @throws INVALID_OPTIONS, UNSUPPORTED, FORBIDDEN, CANCELLED */
+export async function changeMembers(
+  { add = {}, remove = [] }: MembersChange,
+  { clock, pauseMs, status, ask, report }: MembersAccess,
+  { signal }: Cancellable,
+): Promise<void> {
+  let reportAtMs = clock.monotonicMs() + SILENT_MS
+  let hasAsked = false
+  for (;;) {
+    const view = await status({ signal })
+    const { answers, silent } = view
+    const leader = answers.find(({ quorum, role }) => quorum && role === 'leader')
+    const problem = missingQuorum(view) ?? (hasAsked ? silentMembers(silent, leader) : undefined)
+    if (problem !== undefined && clock.monotonicMs() >= reportAtMs) {
+      reportAtMs = Infinity
+      report?.(quorumFailure(problem, silent))
+    }
+    refuseOldPeers(answers, leader)
+    if (leader !== undefined) {
+      // Check this only before the first request, which may itself remove some of the peers.
+      if (!hasAsked) refuseStrangers(leader, add, remove)
+      hasAsked = true
+      refuseTwins(leader, add, remove)
+      const error = await requestWithin(clock, { timeoutMs: ASK_MS, signal }, (limited) =>
+        ask(leader.peer, { add, remove }, { signal: limited }),
+      ).catch((cause: unknown) => {
+        if (cause instanceof MandateError) throw cause
+        return undefined
+      })
+      if (error === null) return
+      if (error !== undefined) throw new MandateError(error.code, error.message, error.details ?? {})
+    }
+    await pause(clock, pauseMs, signal)
+  }
+}
+
+function silentMembers(silent: ClusterView['silent'], leader: PeerStatus | undefined): string | undefined {
+  const names = silent.flatMap(({ peer }) => (leader?.members?.wanted[peer] === undefined ? [] : peer))
+  return names.length === 0
+    ? undefined
+    : `the membership change is waiting; no answer from ${names.join(', ')}`
+}
+
+/** Returns a warning for a probably misspelt key. It is not refused, because existing programs may pass extra keys. */
+export function ignoredKey(change: MembersChange): MandateError<'INVALID_OPTIONS'> | undefined {
+  return unknownOptions(change, Object.keys(CHANGE_RULES))
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkChange(change: MembersChange): void {
+  const given = { add: change?.add, remove: change?.remove }
+  // Other keys are ignored, unless the change has neither `add` nor `remove`.
+  checkOptions((given.add ?? given.remove) === undefined ? change : given, CHANGE_RULES)
+  const { add = {}, remove = [] } = change
+  for (const id of [...Object.keys(add), ...remove])
+    if (!isPeerId(id))
+      throw invalidOption('members', id, 'an id of 1-64 letters, digits, dots, dashes or underscores')
+  for (const [id, address] of Object.entries(add)) {
+    if (!isAddress(address)) throw invalidOption('members', `${id}=${address}`, 'id=host:port')
+    if (remove.includes(id)) {
+      const message = `'${id}' cannot replace itself: to replace a lost disk, start the peer at its old address with an empty directory. A peer at another address needs another id`
+      throw new MandateError('INVALID_OPTIONS', message, { option: 'members', value: id })
+    }
+  }
+}
+
+/**
+ * Refuses the change if a member's version cannot change members. Such a peer reports no members, but neither does one
+ * that has been removed, or one without data, whose term is 0.
+ */
+function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | undefined): void {
+  const { voters, learners = [] } = leader?.members ?? {}
+  const isMember = (peer: string): boolean => voters === undefined || [...voters, ...learners].includes(peer)
+  const old = answers.find(({ peer, members, term }) => members === undefined && term !== 0 && isMember(peer))
+  if (old === undefined) return
+  const message = `peer '${old.peer}' runs version ${old.version}, which cannot change members: upgrade all peers first`
+  throw new MandateError('UNSUPPORTED', message, { feature: 'members' })
+}
+
+/**
+ * Refuses to replace an unknown peer, because a mistyped id would add a voter instead. If nothing new is added, an
+ * unknown id is accepted, since the request may be a repeat.
+ */
+function refuseStrangers(
+  { members }: PeerStatus,
+  add: Readonly<Record<string, string>>,
+  remove: readonly string[],
+): void {
+  const { voters = [], learners = [], wanted = {} } = members ?? {}
+  if (Object.keys(add).every((id) => wanted[id] !== undefined)) return
+  const known = [...new Set([...voters, ...learners, ...Object.keys(wanted)])]
+  const stranger = remove.find((id) => !known.includes(id))
+  if (stranger !== undefined)
+    throw invalidOption('members', stranger, `one of the members: ${known.toSorted().join(', ')}`)
+}
+
+/** Refuses to add a peer at another peer's address, where it could never start. */
+function refuseTwins(
+  { members }: PeerStatus,
+  add: Readonly<Record<string, string>>,
+  remove: readonly string[],
+): void {
+  const all = Object.entries({ ...members?.wanted, ...add }).filter(([id]) => !remove.includes(id))
+  for (const [id, address] of Object.entries(add)) {
+    const twin = all.find(([other, place]) => other !== id && place === address)
+    if (twin !== undefined)
+      throw invalidOption('members', `${id}=${address}`, `an address of its own: '${twin[0]}' has the same`)
+  }
+}

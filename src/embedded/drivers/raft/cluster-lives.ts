@@ -1,0 +1,224 @@
+/**
+ * Runs the drivers for the cluster that this process knows, and replaces them when it follows another one. A replica
+ * uses its own Raft peer once the log has admitted it. Every other process is a client of the voters.
+ */
+import type { ClusterMemory } from '../../cluster/discovery/cluster-memory.ts'
+import { replaceAll, type AddressBook } from '../../cluster/roster/address-book.ts'
+import { hasRoom } from '../../cluster/roster/next-step.ts'
+import type { ClusterPlan, KnownCluster } from '../../cluster/wire/discovery-messages.ts'
+import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../../../contract/backend.ts'
+import { MandateError } from '../../../errors.ts'
+import type { FailureKind } from '../../../errors/kinds.ts'
+import type { Observation } from '../../../runtime/session/observations.ts'
+import { settledOrAborted } from '../../../waiting/abort.ts'
+import { deferred } from '../../../waiting/deferred.ts'
+import type { RaftDriver } from './driver.ts'
+import type { ReplicaProcess } from './replica-process.ts'
+
+/** A replica that the leader has not admitted after this time campaigns as a client meanwhile. */
+const ADMISSION_MS = 5000
+
+/** The Raft peer of a replica. */
+export interface LocalMember {
+  readonly driver: RaftDriver
+  readonly book: AddressBook
+}
+
+export interface ClusterLivesOptions {
+  /** The address of each voter by id, which this class keeps up to date. */
+  readonly peers: Record<string, string>
+  createClient(plan: ClusterPlan, peers: Record<string, string>): RaftDriver
+  /** `changed` is called when the log names other members. */
+  createMember(first: KnownCluster, process: ReplicaProcess, changed: () => void): LocalMember
+}
+
+interface ClusterLivesParts {
+  readonly env: BackendEnv
+  /** Aborted when this process closes. */
+  readonly signal: AbortSignal
+  memory(): ClusterMemory
+  process(): ReplicaProcess | undefined
+  report(during: string, error: unknown): void
+}
+
+/** The period that this process spends in one cluster. */
+interface Life {
+  readonly plan: ClusterPlan
+  readonly since: number
+  readonly client: RaftDriver
+  /** The addresses that `client` dials. */
+  readonly voters: Record<string, string>
+}
+
+interface Observed {
+  readonly election: string
+  readonly on: ObserveEvents
+  current: Observation | undefined
+}
+
+export class ClusterLives {
+  member: LocalMember | undefined
+  readonly #options: ClusterLivesOptions
+  readonly #parts: ClusterLivesParts
+  readonly #observed = new Set<Observed>()
+  #life: Life | undefined
+  /** The driver for new sessions and for observers. */
+  #serving:
+    | { readonly driver: RaftDriver; readonly observer: Observer & { close(): Promise<void> } }
+    | undefined
+  #begins = deferred<RaftDriver>()
+  #following = Promise.resolve()
+
+  constructor(options: ClusterLivesOptions, parts: ClusterLivesParts) {
+    this.#options = options
+    this.#parts = parts
+  }
+
+  /** The best driver for a request, or undefined if there is no cluster. */
+  get driver(): RaftDriver | undefined {
+    return this.#serving?.driver ?? this.#life?.client
+  }
+
+  /** Waits for a driver that can open sessions. */
+  next({ signal }: Cancellable): Promise<RaftDriver> {
+    return settledOrAborted(this.#begins.promise, signal)
+  }
+
+  observe(election: string, on: ObserveEvents): Observation {
+    const observed: Observed = { election, on, current: this.#serving?.observer.observe(election, on) }
+    this.#observed.add(observed)
+    return {
+      close: () => {
+        this.#observed.delete(observed)
+        observed.current?.close()
+      },
+    }
+  }
+
+  /** Brings the drivers in line with what this process knows, and has decided. */
+  follow(): Promise<void> {
+    // Run one at a time, or a search during the start would open the data directory a second time.
+    const next = (): Promise<void> => this.#follow()
+    return (this.#following = this.#following.then(next, next))
+  }
+
+  async close(): Promise<void> {
+    await this.#following.catch(() => undefined)
+    await this.#stopMember()
+    await this.#endLife()
+  }
+
+  async #follow(): Promise<void> {
+    if (this.#parts.signal.aborted) return
+    const process = this.#parts.process()
+    if (process?.replica.isLeaving === true) await this.#stopMember()
+    const { known, fate } = this.#parts.memory()
+    const isBetweenClusters = fate.is === 'lost' && process?.replica.isMember === false
+    if (isBetweenClusters || this.#life?.plan.id !== known?.plan.id) await this.#endLife()
+    if (isBetweenClusters || known === null) return
+    const life = (this.#life ??= this.#begin(known.plan))
+    const voters = known.members.filter(({ id }) => known.voters.includes(id))
+    replaceAll(life.voters, Object.fromEntries(voters.map(({ id, address }) => [id, address])))
+    replaceAll(this.#options.peers, life.voters)
+    try {
+      if (process?.replica.isMember === true) this.member ??= await this.#startMember(process)
+    } finally {
+      await this.#serve(this.#bestDriver(life, known))
+    }
+  }
+
+  #bestDriver({ client, since }: Life, { members }: KnownCluster): RaftDriver | undefined {
+    const { standing, fate } = this.#parts.memory()
+    if (this.member !== undefined && standing?.members !== undefined) return this.member.driver
+    const mayJoin = this.#parts.process() !== undefined && fate.is !== 'older-release' && hasRoom(members)
+    const isEarly = this.#serving === undefined && this.#parts.env.clock.monotonicMs() - since < ADMISSION_MS
+    return mayJoin && isEarly ? undefined : client
+  }
+
+  #begin(plan: ClusterPlan): Life {
+    const { tokenBase = 0 } = this.#parts.process()?.replica ?? {}
+    if (tokenBase > plan.tokenFloor) {
+      const message = `this cluster was bootstrapped with tokens from ${plan.tokenFloor}, and tokenBase=${tokenBase} applies only to a new one: to change it, stop all replicas, and move their data directories away`
+      this.#parts.report(
+        'counting the tokens',
+        new MandateError('INVALID_OPTIONS', message, { option: 'tokenBase' }),
+      )
+    }
+    const voters = {}
+    const since = this.#parts.env.clock.monotonicMs()
+    return { plan, since, voters, client: this.#options.createClient(plan, voters) }
+  }
+
+  async #endLife(): Promise<void> {
+    const life = this.#life
+    this.#life = undefined
+    if (life !== undefined) await this.#retire(life.client)
+  }
+
+  /** Returns undefined if this member's log is lost, in which case the process continues as a new replica. */
+  async #startMember(process: ReplicaProcess): Promise<LocalMember | undefined> {
+    const { replica } = process
+    const changed = (): void =>
+      void this.follow().catch((error: unknown) => this.#parts.report('following the members', error))
+    const member = this.#options.createMember(replica.firstMembers as KnownCluster, process, changed)
+    try {
+      await member.driver.start()
+    } catch (error) {
+      if (replica.isMember) throw error
+      this.#parts.report('starting as a member', error)
+      return undefined
+    }
+    try {
+      process.hasBegun()
+      return member
+    } catch (error) {
+      // The next search starts another peer.
+      await member.driver.close()
+      replica.memory.standing = undefined
+      if (!this.#parts.signal.aborted) await process.listen()
+      throw error
+    }
+  }
+
+  async #stopMember(): Promise<void> {
+    const { member } = this
+    const process = this.#parts.process()
+    const { highestToken = 0, longestLeaseMs = 0 } = member?.driver.leaderships ?? {}
+    const tokenFloor = this.#life?.plan.tokenFloor ?? 0
+    this.member = undefined
+    if (member !== undefined) {
+      this.#life &&= { ...this.#life, since: this.#parts.env.clock.monotonicMs() }
+      await this.#retire(member.driver)
+      if (!this.#parts.signal.aborted) await process?.listen()
+    }
+    if (process?.replica.isLeaving === true)
+      process.replica.leave({ highestToken: tokenFloor + highestToken, longestLeaseMs })
+  }
+
+  async #retire(driver: RaftDriver): Promise<void> {
+    const error = noCluster('this process has left it')
+    if (this.#serving?.driver === driver) {
+      await this.#serve(undefined)
+      for (const { on } of this.#observed) on.unknown(error)
+    }
+    driver.endSessions(error)
+    await driver.close()
+  }
+
+  async #serve(driver: RaftDriver | undefined): Promise<void> {
+    const before = this.#serving
+    if (before?.driver === driver) return
+    this.#serving = driver && { driver, observer: await driver.openObserver() }
+    for (const observed of this.#observed) {
+      observed.current?.close()
+      observed.current = this.#serving?.observer.observe(observed.election, observed.on)
+    }
+    if (before !== undefined) this.#begins = deferred()
+    if (driver !== undefined) this.#begins.resolve(driver)
+    await before?.observer.close()
+  }
+}
+
+export function noCluster(reason: string, kind?: FailureKind): MandateError<'BACKEND_UNAVAILABLE'> {
+  return new MandateError('BACKEND_UNAVAILABLE', `there is no cluster: ${reason}`, {}, { kind })
+}

@@ -1,0 +1,45 @@
+/** The state of one claim of a session, and the meaning of the log's events for its owner. */
+import { MandateError } from '../../../errors.ts'
+import type { FreedReason, RequestResult } from '../../protocols/registry/types.ts'
+import type { LossReason } from '../../../contract/backend.ts'
+import type { Claim } from '../../../runtime/session/store-driver.ts'
+import type { Deferred } from '../../../waiting/deferred.ts'
+import type { Pending } from './request-batches.ts'
+
+export interface TrackedClaim {
+  readonly claim: Claim
+  readonly won: Deferred<bigint>
+  state:
+    /** The campaign is on its way to the log: a grant that comes now belongs to an earlier claim. */
+    | { readonly is: 'asking'; readonly campaign: Pending }
+    | { readonly is: 'waiting' }
+    | { readonly is: 'granted'; readonly token: bigint }
+    /** The log took the grant away. */
+    | { readonly is: 'freed' }
+}
+
+export const lossReasons = {
+  released: 'resigned',
+  transferred: 'transferred',
+  expired: 'expired',
+  suspected: 'superseded',
+  closed: 'revoked',
+} as const satisfies Record<FreedReason, LossReason>
+
+export function refusal(
+  { election, exclusivity }: Claim,
+  { code, message, expected }: Extract<RequestResult, { is: 'refused' }>,
+): MandateError {
+  if (code !== 'INVALID_OPTIONS') return new MandateError(code, message, { id: election })
+  return new MandateError(code, message, {
+    option: 'exclusivity',
+    value: exclusivity,
+    ...(expected === undefined ? {} : { expected }),
+  })
+}
+
+/** A transient error, after which the candidate campaigns again. */
+export function outOfQueue(election: string): MandateError {
+  const reason = `the candidate was taken out of the queue of election ${JSON.stringify(election)}`
+  return new MandateError('BACKEND_UNAVAILABLE', reason, {})
+}

@@ -1,0 +1,54 @@
+/**
+ * A failure detector learns from a peer's messages how long the peer may stay silent before it is suspected. A
+ * suspicion may start an election, but never ends a lease. `src/embedded/protocols/detector/README.md` compares the
+ * detectors.
+ *
+ * Silence is measured from the latest message, with the watcher's `clock.monotonicMs()`. Before the watcher suspects a
+ * peer, it waits for one poll phase of the event loop, and adds its own lag (`local-health.ts`).
+ */
+export interface Detector {
+  /** A message was read at `now`. */
+  heard(now: number): void
+  /** Reports that the watcher itself was paused until `now`, so the current gap says nothing about the peer. */
+  resumed(now: number): void
+  /** Forgets everything, because another peer is watched from now on. */
+  reset(): void
+  /** The shortest silence that is suspicious, within the bounds. */
+  readonly silenceMs: number
+}
+
+export interface SilenceBounds {
+  /** A shorter silence is never suspicious, in ms. */
+  readonly leastMs: number
+  /** A longer silence is always suspicious. This is also the timeout until there are enough samples. */
+  readonly mostMs: number
+}
+
+export function withinBounds(silenceMs: number, { leastMs, mostMs }: SilenceBounds): number {
+  // Written so that NaN also yields a bound. A timeout of NaN would never be reached.
+  return silenceMs >= leastMs ? Math.min(silenceMs, mostMs) : Math.min(leastMs, mostMs)
+}
+
+/** Messages that arrive within this interval were read in one batch, and count as one. */
+const READ_TOGETHER_MS = 1
+
+/** The gaps between messages. */
+export class Gaps {
+  #heardAt: number | null = null
+
+  /** Returns the gap that ends at `now`, or null if this message yields no sample. */
+  endedBy(now: number): number | null {
+    const before = this.#heardAt
+    if (before !== null && now - before < READ_TOGETHER_MS) return null
+    this.#heardAt = now
+    return before === null ? null : now - before
+  }
+
+  begin(now: number): void {
+    this.#heardAt = now
+  }
+
+  reset(): void {
+    this.#heardAt = null
+  }
+}

@@ -1,0 +1,82 @@
+/** Converts a registry to and from a snapshot, which stands in for the compacted part of the log. */
+import type { SessionKey } from '../support/types.ts'
+import { queueOf, type ElectionState, type Grant, type Registry, type Session, type Waiter } from './state.ts'
+
+type Listed<Whole, Key extends keyof Whole, Item> = Omit<Whole, Key> & {
+  readonly [K in Key]: readonly Item[]
+}
+
+export type SessionSnapshot = Readonly<Listed<Session, 'holds' | 'waits', string>>
+
+export type ElectionSnapshot = Readonly<
+  Omit<Listed<ElectionState, 'queue', Waiter>, 'holder'> & {
+    /** Its token follows from its index. */
+    readonly holder: Omit<Grant, 'token' | 'id'> | null
+  }
+>
+
+/** All lists keep the registry's order, because that order decides who wins. */
+export interface RegistrySnapshot {
+  readonly sessions: readonly SessionSnapshot[]
+  readonly elections: readonly ElectionSnapshot[]
+  readonly vacant: readonly string[]
+}
+
+/** Lists an election's fields explicitly, because a rest pattern is six times slower and there may be 100,000. */
+export function snapshotOf(registry: Registry): RegistrySnapshot {
+  return {
+    sessions: [...registry.sessions.values()].map((session) => ({
+      ...session,
+      holds: [...session.holds],
+      waits: [...session.waits],
+    })),
+    elections: Array.from(
+      registry.elections.values(),
+      ({ name, exclusivity, holder, queue, preferred, lastReason, sinceIndex }) => ({
+        name,
+        exclusivity,
+        holder: holder && { session: holder.session, metadata: holder.metadata, index: holder.index },
+        queue: queue.size === 0 ? [] : [...queue.values()],
+        preferred,
+        lastReason,
+        sinceIndex,
+      }),
+    ),
+    vacant: [...registry.vacant],
+  }
+}
+
+/** Replaces all that `registry` holds. */
+export function restoreRegistry(registry: Registry, { sessions, elections, vacant }: RegistrySnapshot): void {
+  for (const part of [
+    registry.sessions,
+    registry.newest,
+    registry.elections,
+    registry.vacant,
+    registry.hosted,
+    registry.suspects,
+  ])
+    part.clear()
+  for (const { holds, waits, ...session } of sessions) {
+    const { key, host } = session
+    registry.sessions.set(key, { ...session, holds: new Set(holds), waits: new Set(waits) })
+    if (session.supersededBy === null) registry.newest.set(session.id, key)
+    if (host === null) continue
+    const hosted = registry.hosted.get(host.peer) ?? new Set<SessionKey>()
+    registry.hosted.set(host.peer, hosted.add(key))
+  }
+  for (const { holder, queue, ...election } of elections) {
+    registry.elections.set(election.name, {
+      holder: holder && {
+        id: registry.sessions.get(holder.session)?.id ?? '',
+        token: registry.tokenBase + BigInt(holder.index),
+        ...holder,
+      },
+      queue: queueOf(queue),
+      // The spread comes last. In Node.js 20, an object that starts with one and then gains fields takes four times the
+      // memory.
+      ...election,
+    })
+  }
+  for (const name of vacant) registry.vacant.add(name)
+}

@@ -1,0 +1,207 @@
+/**
+ * The holder's side of support. The holder reads its clock before it sends each keepalive, and the deadline of all its
+ * leaderships counts from the reading for the newest keepalive that a majority has acknowledged. Readings are opaque
+ * here, and are ordered only by their keepalives' sequence numbers.
+ *
+ * Because the voters may change, each acknowledgement names the configuration in its voter's log. It counts for that
+ * configuration, and for all newer ones in which the peer has the same disk. If a majority of a configuration names
+ * nothing newer, its successor had not been committed when they answered
+ * (`src/embedded/protocols/support/README.md#support`).
+ */
+import { MandateError } from '../../../errors.ts'
+import { quorumIndex } from '../quorum/majority.ts'
+import type { Configuration, LoggedConfiguration, PeerId } from '../quorum/types.ts'
+import type { ConfigurationId, KeepaliveAck, KeepaliveRefusal } from './types.ts'
+
+export interface HolderOptions {
+  /** The configuration to assume for a voter whose acknowledgement names none. */
+  readonly configuration: Configuration
+  /** The epoch with which the session was opened. */
+  readonly epoch: number
+}
+
+export interface Holder<Instant> {
+  /** The configuration to assume for a voter whose acknowledgement names none. It sorts before all others. */
+  readonly unnamed: LoggedConfiguration
+  /** The configuration that each voter's last acknowledgement named. */
+  readonly named: Map<PeerId, LoggedConfiguration>
+  /** The newest configuration in `named`. */
+  configuration: LoggedConfiguration
+  epoch: number
+  lastSequence: number
+  /** The send times of keepalives that could still move the deadline, by sequence number, oldest first. */
+  readonly sent: Map<number, Instant>
+  /** The highest sequence number that each voter has acknowledged in the current epoch. */
+  readonly acknowledged: Map<PeerId, number>
+  /** Voters that refuse the current epoch. */
+  readonly refusals: Map<PeerId, KeepaliveRefusal['reason']>
+  supported: { readonly sequence: number; readonly since: Instant } | null
+  isVoid: boolean
+}
+
+/**
+ * How many send times are kept. At ten keepalives per lease this covers a hundred leases, so older ones are useless.
+ */
+const INSTANTS_MAX = 1_024
+
+export function createHolder<Instant>({ configuration, epoch }: HolderOptions): Holder<Instant> {
+  const unnamed = { ...configuration, term: 0, index: -1 }
+  return {
+    unnamed,
+    named: new Map(),
+    configuration: unnamed,
+    epoch,
+    lastSequence: 0,
+    sent: new Map(),
+    acknowledged: new Map(),
+    refusals: new Map(),
+    supported: null,
+    isVoid: false,
+  }
+}
+
+/**
+ * Records a keepalive that is about to be sent. `instant` must be read before sending. Sequence numbers increase across
+ * all epochs of the session.
+ * @throws INTERNAL if `sequence` does not increase
+ */
+export function sent<Instant>(holder: Holder<Instant>, sequence: number, instant: Instant): void {
+  if (!(Number.isSafeInteger(sequence) && sequence > holder.lastSequence)) {
+    const reason = `keepalive ${sequence} follows ${holder.lastSequence}; their numbers must increase`
+    throw new MandateError('INTERNAL', `keepalives are out of order: ${reason}`, { reason })
+  }
+  holder.lastSequence = sequence
+  holder.sent.set(sequence, instant)
+  for (const oldest of holder.sent.keys()) {
+    if (holder.sent.size <= INSTANTS_MAX) return
+    holder.sent.delete(oldest)
+  }
+}
+
+/**
+ * Records an acknowledgement, and returns true if the deadline moved. The voter's incarnation is ignored, because a new
+ * disk starts counting incarnations from its machine's clock, which may be behind.
+ */
+export function acknowledged<Instant>(
+  holder: Holder<Instant>,
+  { voter, epoch, sequence, configuration }: Omit<KeepaliveAck, 'type' | 'session'>,
+): boolean {
+  if (holder.isVoid || epoch !== holder.epoch || sequence > holder.lastSequence) return false
+  if (sequence <= (holder.acknowledged.get(voter) ?? 0)) return false
+  if (!names(holder, voter, configuration)) return false
+  holder.acknowledged.set(voter, sequence)
+  return advance(holder)
+}
+
+/** The configuration that the next keepalive names, so that the answers need not list the voters. */
+export function knownConfiguration({
+  configuration: { term, index },
+}: Holder<unknown>): ConfigurationId | undefined {
+  return index < 0 ? undefined : { term, index }
+}
+
+/**
+ * Returns the instant from which the deadline counts, which never moves back. Null if the session has never been
+ * supported, or has ended.
+ */
+export function supportedSince<Instant>(holder: Holder<Instant>): Instant | null {
+  return holder.isVoid ? null : (holder.supported?.since ?? null)
+}
+
+/** Records a refusal. The voter's earlier acknowledgements stay valid, because it waited a full lease to withdraw. */
+export function refused<Instant>(
+  holder: Holder<Instant>,
+  { voter, epoch, reason }: Omit<KeepaliveRefusal, 'type' | 'session'>,
+): void {
+  if (epoch === holder.epoch) holder.refusals.set(voter, reason)
+}
+
+/**
+ * Called when the log has moved the session to a new epoch. The current deadline stays valid: expiring the new epoch
+ * takes a majority that has heard nothing for a lease, and that majority includes a voter on whose acknowledgement the
+ * deadline rests.
+ */
+export function reopened<Instant>(holder: Holder<Instant>, epoch: number): void {
+  if (epoch <= holder.epoch) return
+  holder.epoch = epoch
+  holder.acknowledged.clear()
+  holder.named.clear()
+  holder.refusals.clear()
+}
+
+/**
+ * Whether the session should request a new epoch, because a voter has withdrawn permanently and one more failure could
+ * end it. This is also true after a majority has withdrawn: the arbiter may have failed before expiring the session,
+ * and then only a new epoch can regain support. False if the session has ended.
+ */
+export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
+  if (holder.isVoid) return false
+  let endangered = false
+  const { voters, outgoing = [] } = holder.configuration
+  for (const [voter, reason] of holder.refusals) {
+    if (!voters.includes(voter) && !outgoing.includes(voter)) continue
+    // Superseded and closed sessions get no new epoch. `reopened` means that there is one already.
+    if (reason !== 'withdrawn') return false
+    endangered = true
+  }
+  return endangered
+}
+
+/** Marks the session as ended, so that a late acknowledgement cannot revive it. */
+export function voidSupport<Instant>(holder: Holder<Instant>): void {
+  holder.isVoid = true
+  holder.sent.clear()
+}
+
+/**
+ * Records the configuration that a voter named. Returns false if its voters were omitted and the holder has forgotten
+ * them since it sent the keepalive. The next acknowledgement will list them.
+ */
+function names(holder: Holder<unknown>, voter: PeerId, id: KeepaliveAck['configuration']): boolean {
+  const { named, unnamed } = holder
+  const before = named.get(voter)
+  if (id === undefined) named.delete(voter)
+  else {
+    const configuration = knownAs(holder, id) ?? (id.voters && { ...id, voters: id.voters })
+    if (configuration === undefined) return false
+    named.set(voter, configuration)
+  }
+  if (named.get(voter) !== before)
+    holder.configuration = [...named.values()].reduce((a, b) => (isNewer(b, a) ? b : a), unnamed)
+  return true
+}
+
+/** Voter sets are cached by object identity, so equal configurations should share one object. */
+function knownAs(holder: Holder<unknown>, { term, index }: ConfigurationId): LoggedConfiguration | undefined {
+  const known = [holder.configuration, ...holder.named.values()]
+  return known.find((one) => one.term === term && one.index === index)
+}
+
+function isNewer(one: ConfigurationId, other: ConfigurationId): boolean {
+  return one.term > other.term || (one.term === other.term && one.index > other.index)
+}
+
+function advance<Instant>(holder: Holder<Instant>): boolean {
+  const { unnamed, named, acknowledged } = holder
+  let sequence = 0
+  let counted: LoggedConfiguration | undefined
+  for (const configuration of [unnamed, ...named.values()]) {
+    if (configuration === counted) continue
+    counted = configuration
+    const reached = quorumIndex(configuration, (voter) => {
+      const own = named.get(voter) ?? unnamed
+      const counts = !isNewer(own, configuration) && own.disks?.[voter] === configuration.disks?.[voter]
+      return counts ? (acknowledged.get(voter) ?? 0) : 0
+    })
+    sequence = Math.max(sequence, reached)
+  }
+  if (sequence <= (holder.supported?.sequence ?? 0)) return false
+  const since = holder.sent.get(sequence)
+  if (since === undefined) return false
+  holder.supported = { sequence, since }
+  for (const older of holder.sent.keys()) {
+    if (older > sequence) break
+    holder.sent.delete(older)
+  }
+  return true
+}
