@@ -278,6 +278,8 @@ clusters: [{ name: c, cluster: { server: '${server}'${more} } }]`
   })
 
   it('whose exec program is missing shows the install hint', async () => {
+    // An unreadable directory in the inherited PATH would turn the error into EACCES.
+    vi.stubEnv('PATH', folder)
     const access = await read(
       file('config', config('{ exec: { command: no-such-plugin, installHint: "Install it." } }')),
     )
