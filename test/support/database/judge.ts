@@ -1,4 +1,5 @@
 import type { ElectionTable } from '../../../src/backends/database/election-table.ts'
+import { KEPT_LEASES } from '../../../src/backends/database/sweeper.ts'
 import type { Leadership } from '../../../src/election/leadership.ts'
 import type { Holes } from './holes.ts'
 import type { ModelProcess } from './model-process.ts'
@@ -29,6 +30,7 @@ export class Judge {
   #calmFromMs = 0
   #hasLostData = false
   #hasUsedHole = false
+  #vacancyMaxMs = VACANCY_MAX_MS
 
   constructor(server: ModelServer, holes: Holes) {
     this.#server = server
@@ -59,6 +61,11 @@ export class Judge {
   lostData(): void {
     this.#hasLostData = true
     this.disturbed()
+  }
+
+  /** A restore in place that undoes only a release shows no sign of a loss, so it takes the routine check of leftovers. */
+  mayHideLostRelease(): void {
+    this.#vacancyMaxMs = VACANCY_MAX_MS + KEPT_LEASES * LEASE_MS
   }
 
   led(leadership: Leadership, winner: ModelProcess): void {
@@ -99,8 +106,8 @@ export class Judge {
     const isSteady = (name: string): boolean =>
       this.#valid(name).some(({ sinceMs }) => Math.min(calmMs, this.#nowMs - sinceMs) >= LEASE_MS)
     const open = [...elections].filter((name) => !isSteady(name))
-    if (calmMs <= VACANCY_MAX_MS + LEASE_MS) return open.length === 0
-    for (const name of open) this.#violated(`${name} got no lasting leader within ${VACANCY_MAX_MS} ms`)
+    if (calmMs <= this.#vacancyMaxMs + LEASE_MS) return open.length === 0
+    for (const name of open) this.#violated(`${name} got no lasting leader within ${this.#vacancyMaxMs} ms`)
     return true
   }
 

@@ -77,6 +77,8 @@ export async function play(plan: Plan): Promise<Trial> {
     stage.note(`request ${request}, ${operation} from ${sender.id}${fault ? `, meets a ${fault}` : ''}`)
     if (request > lastHit && nowMs >= faultsMs[0] && nowMs < faultsMs[1])
       for (const next of keysOf(FAULTS)) sequels.push({ ...plan, faults: [...plan.faults, [request, next]] })
+    // In these stories it takes a second fault for a restore to undo a release and nothing else.
+    if (fault === 'restore' && plan.faults.length > 1) judge.mayHideLostRelease()
     const fate: Fate | void = fault && FAULTS[fault](stage, sender)
     if (fate === undefined) return {}
     // A lease has room for one failed request, but not for two.
