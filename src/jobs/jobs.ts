@@ -54,7 +54,7 @@ class ReplicaJobs implements Jobs {
   readonly #settings: ElectionSettings
   readonly #defaults: JobSettings
   readonly #timezone: string | undefined
-  /** As given to `createJobs()`, because its default depends on the job. */
+  /** The option of `createJobs()` without a default, because the default depends on the interval of each job. */
   readonly #catchUpMs: number | undefined
   readonly #drainMs: number
   readonly #shared: SharedParts

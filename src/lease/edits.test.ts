@@ -23,7 +23,7 @@ const versions = (record: (version: number) => LeaseRecord): Reading[] =>
   Array.from({ length: 7 }, (_, version) => [10_000 + 500 * version, record(version), version])
 
 describe('edits that keep a candidate from taking over', () => {
-  it('are reported at the second one that comes more than a lease after the last renewal', () => {
+  it('are reported once the record has changed twice after a whole lease without a renewal', () => {
     expect(complaints(...versions(() => ({ ...foreign, renewTime: 'noon' })))).toEqual(['report at 12000'])
   })
 
