@@ -174,7 +174,7 @@ export function startedProposer(place: number, { leaseMs, tops }: PaxosBounds): 
     configuration: { voters: acceptors },
     heartbeatMs: leaseMs,
     stepMs: 1,
-    patience: 100,
+    unansweredMax: 100,
     quietMs: 100,
   })
   proposer.top = tops[place] ?? 0

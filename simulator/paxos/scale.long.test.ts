@@ -54,7 +54,7 @@ it('holds a hundred thousand elections with one keepalive per heartbeat and one 
     leaseMs: 1_000,
     heartbeatMs: 100,
     stepMs: 10,
-    patience: 11,
+    unansweredMax: 11,
     quietMs: 2_000,
     configuration: { voters: [...acceptors.keys()] },
   })

@@ -7,7 +7,7 @@ import {
   electionCheck,
   FOREIGN_SCOPE,
   LOCK_CLASS,
-  PATIENCE_MS,
+  GRACE_MS,
   STALE_TOKEN,
   tokenCheck,
   WAS_ACCEPTED,
@@ -102,7 +102,7 @@ function sqlName(option: string, name: unknown): string {
 }
 
 function tableGuard(options: CheckOptions): PostgresGuard {
-  const { name: table, idleMs = PATIENCE_MS } = options
+  const { name: table, idleMs = GRACE_MS } = options
   const enter = transactionEntry(table, 'run guard.schema in a migration')
   const warnMs = Math.min(idleMs + LONG_WAIT_MS, INT_MAX)
   let warnedToken: bigint | undefined

@@ -23,7 +23,7 @@ const SLOW_MS = 1000
  */
 const KEPT_MS = 15_000
 /** How long an attempt waits for a new answer before it uses the cached one. */
-const PATIENCE_MS = 250
+const LOOKUP_WAIT_MS = 250
 
 interface Answer {
   readonly address: string | LookupAddress[]
@@ -51,7 +51,7 @@ export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): Lookup
       if (newest === undefined) lookup(host, options, tell)
       else tell(null, newest.address, newest.family)
     }
-    const timer = kept && clock.setTimer(PATIENCE_MS, useKept)
+    const timer = kept && clock.setTimer(LOOKUP_WAIT_MS, useKept)
     if (kept?.isAskedAgain === true) return
     if (kept !== undefined) kept.isAskedAgain = true
     lookup(host, options, (error, address, family) => {

@@ -95,7 +95,7 @@ export interface TestCluster {
   flap(election: string, o: { readonly times: number; readonly everyMs: number }): Promise<void>
 }
 
-const PATIENCE_MS = 60_000
+const TIMEOUT_MS = 60_000
 
 /** @throws INVALID_OPTIONS */
 export function testCluster(options: TestClusterOptions = {}): TestCluster {
@@ -131,7 +131,7 @@ class MemoryCluster implements TestCluster {
     return this.clock.advanceAsync(ms)
   }
 
-  async until(condition: () => boolean, withinMs = PATIENCE_MS): Promise<void> {
+  async until(condition: () => boolean, withinMs = TIMEOUT_MS): Promise<void> {
     const holds = (): boolean => {
       const answer: unknown = condition()
       if (typeof Reflect.get(Object(answer), 'then') !== 'function') return Boolean(answer)
@@ -143,7 +143,7 @@ class MemoryCluster implements TestCluster {
     throw new MandateError('TIMEOUT', message, { afterMs: withinMs })
   }
 
-  async run<T>(promise: PromiseLike<T>, withinMs = PATIENCE_MS): Promise<T> {
+  async run<T>(promise: PromiseLike<T>, withinMs = TIMEOUT_MS): Promise<T> {
     if (typeof promise?.then !== 'function')
       throw new MandateError('INVALID_OPTIONS', 'run needs a promise, as in run(election.campaign())', {
         option: 'promise',
@@ -246,7 +246,7 @@ class MemoryProcess implements TestProcess {
     switch (reason) {
       case 'expired':
         space.disconnect(this.backend)
-        await this.#cluster.run(lost, leadership.remainingMs() + PATIENCE_MS)
+        await this.#cluster.run(lost, leadership.remainingMs() + TIMEOUT_MS)
         return space.reconnect(this.backend)
       case 'suspended':
         return this.clock.suspendAsync(this.backend.timing.leaseMs)

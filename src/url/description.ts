@@ -1,5 +1,5 @@
 /**
- * A backend as plain JSON, made from a URL or a configuration file. The guard of `run` receives it too, so that it
+ * A backend as plain JSON, made from a URL or a configuration file. The warden of `run` receives it too, so that it
  * can reach the same backend. Paths are absolute.
  */
 import type { ConsulOptions } from '../backends/consul.ts'

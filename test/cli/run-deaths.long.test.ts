@@ -14,7 +14,7 @@ const long = ['--lease', '10m', '--grace', '8m']
 // Short enough to wait for, and longer than a busy machine stalls by itself.
 const short = ['--lease', '8s', '--grace', '400ms']
 
-type Who = 'supervisor' | 'guard' | 'command'
+type Who = 'supervisor' | 'warden' | 'command'
 type Step = readonly ['SIGKILL' | 'SIGSTOP' | 'SIGCONT', Who]
 
 interface Family {
@@ -50,12 +50,12 @@ async function startFamily(
 async function cast(...given: Parameters<typeof startFamily>): Promise<Cast> {
   const [stage] = given
   const { mandate, family } = await startFamily(...given)
-  await until(() => mandate.events('started').length === 1, 'the word of the guard')
+  await until(() => mandate.events('started').length === 1, 'the word of the warden')
   const command = Number(/pid (\d+)/.exec(String(mandate.events('started')[0]?.['msg']))?.[1])
-  const guard = stage.track(parentOf(command))
-  const shells = [...childrenOf(mandate.pid), ...childrenOf(guard)]
-  const watchdogs = shells.filter((pid) => pid !== guard && pid !== command).map((pid) => stage.track(pid))
-  return { mandate, pids: { supervisor: mandate.pid, guard, command }, family, watchdogs }
+  const warden = stage.track(parentOf(command))
+  const shells = [...childrenOf(mandate.pid), ...childrenOf(warden)]
+  const watchdogs = shells.filter((pid) => pid !== warden && pid !== command).map((pid) => stage.track(pid))
+  return { mandate, pids: { supervisor: mandate.pid, warden, command }, family, watchdogs }
 }
 
 /** A later one may be dead by the time its turn comes: what kills it is quick. */
@@ -75,18 +75,18 @@ const killed = (...who: readonly Who[]): readonly Step[] => who.map((each) => ['
 
 const lastOnes: readonly (readonly Step[])[] = [
   killed('supervisor'),
-  killed('supervisor', 'guard'),
-  killed('guard', 'supervisor'),
-  killed('supervisor', 'guard', 'command'),
-  killed('supervisor', 'command', 'guard'),
-  killed('guard', 'supervisor', 'command'),
-  killed('guard', 'command', 'supervisor'),
-  killed('command', 'supervisor', 'guard'),
-  killed('command', 'guard', 'supervisor'),
-  [['SIGSTOP', 'supervisor'], ...killed('guard', 'supervisor')],
-  [['SIGSTOP', 'guard'], ...killed('supervisor', 'guard')],
+  killed('supervisor', 'warden'),
+  killed('warden', 'supervisor'),
+  killed('supervisor', 'warden', 'command'),
+  killed('supervisor', 'command', 'warden'),
+  killed('warden', 'supervisor', 'command'),
+  killed('warden', 'command', 'supervisor'),
+  killed('command', 'supervisor', 'warden'),
+  killed('command', 'warden', 'supervisor'),
+  [['SIGSTOP', 'supervisor'], ...killed('warden', 'supervisor')],
+  [['SIGSTOP', 'warden'], ...killed('supervisor', 'warden')],
   [['SIGSTOP', 'command'], ...killed('supervisor')],
-  [['SIGSTOP', 'command'], ...killed('guard', 'supervisor')],
+  [['SIGSTOP', 'command'], ...killed('warden', 'supervisor')],
 ]
 
 describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
@@ -96,13 +96,13 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
       const all = await cast(stage, mode, long, 'parent', 'stubborn')
       play(all, steps)
       await until(nobodyRuns(all.family), 'the death of the command')
-      await until(nobodyRuns([all.pids.guard, ...all.watchdogs]), 'the end of guard and watchdogs')
+      await until(nobodyRuns([all.pids.warden, ...all.watchdogs]), 'the end of warden and watchdogs')
     },
   )
 
   test.for([
-    { first: 'supervisor', then: 'guard' },
-    { first: 'guard', then: 'supervisor' },
+    { first: 'supervisor', then: 'warden' },
+    { first: 'warden', then: 'supervisor' },
   ] as const)(
     '$first stopped, $then killed: the command ends at once',
     async ({ first, then }, { stage }) => {
@@ -126,7 +126,7 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
     await until(nobodyRuns(all.family), 'the death of the command', () =>
       JSON.stringify({
         ...all.pids,
-        running: [all.pids.guard, ...all.family].filter(isRunning),
+        running: [all.pids.warden, ...all.family].filter(isRunning),
         log: mandate.stderr,
       }),
     )
@@ -147,15 +147,15 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
       ['SIGCONT', 'supervisor'],
     ])
     expect(await all.mandate.ended).toBe(137)
-    await until(nobodyRuns([all.pids.guard, ...all.watchdogs]), 'the end of guard and watchdogs')
+    await until(nobodyRuns([all.pids.warden, ...all.watchdogs]), 'the end of warden and watchdogs')
   })
 
-  test('guard killed: the supervisor kills the command, reports it, and leads again with a new guard', async ({
+  test('warden killed: the supervisor kills the command, reports it, and leads again with a new warden', async ({
     stage,
   }) => {
     const all = await cast(stage, mode, long, 'parent', 'stubborn')
     const { mandate } = all
-    play(all, killed('guard'))
+    play(all, killed('warden'))
     await until(
       () => mandate.told('start').length === 4,
       'the second life',
@@ -167,11 +167,11 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
     expect(second).toBeGreaterThan(first ?? 0n)
   })
 
-  test('guard stopped: the supervisor does without its protection for no longer than a lease', async ({
+  test('warden stopped: the supervisor does without its protection for no longer than a lease', async ({
     stage,
   }) => {
     const all = await cast(stage, mode, short, 'stubborn')
-    play(all, [['SIGSTOP', 'guard']])
+    play(all, [['SIGSTOP', 'warden']])
     await all.mandate.commandPid(2)
     expect(isRunning(all.pids.command)).toBe(false)
     expect(all.mandate.events('guard')[0]).toMatchObject({ level: 'error', reason: 'guard-lost' })
@@ -181,10 +181,10 @@ describe.each(['time', 'token'])('%s mode', { concurrent: true }, (mode) => {
     const all = await cast(stage, mode, long, 'stubborn')
     expect(all.watchdogs).toHaveLength(2)
     for (const pid of all.watchdogs) process.kill(pid, 'SIGKILL')
-    const shells = () => childrenOf(all.pids.guard).filter((pid) => pid !== all.pids.command)
+    const shells = () => childrenOf(all.pids.warden).filter((pid) => pid !== all.pids.command)
     await until(() => shells().some((pid) => !all.watchdogs.includes(pid)), 'a new watchdog')
     for (const pid of [...shells(), ...childrenOf(all.mandate.pid)]) stage.track(pid)
-    play(all, [['SIGSTOP', 'supervisor'], ...killed('guard')])
+    play(all, [['SIGSTOP', 'supervisor'], ...killed('warden')])
     stage.track(all.pids.supervisor)
     await until(nobodyRuns(all.family), 'the death of the command')
   })
@@ -197,12 +197,12 @@ describe.runIf(process.platform === 'linux').each(['time', 'token'])(
     test('dies with a supervisor that is killed', async ({ stage }) => {
       const all = await cast(stage, mode, long, 'daemonises', 'stubborn')
       play(all, killed('supervisor'))
-      await until(nobodyRuns([...all.family, all.pids.guard]), 'the death of the daemon')
+      await until(nobodyRuns([...all.family, all.pids.warden]), 'the death of the daemon')
     })
 
-    test('dies with a guard that is killed', async ({ stage }) => {
+    test('dies with a warden that is killed', async ({ stage }) => {
       const all = await cast(stage, mode, long, 'daemonises', 'stubborn')
-      play(all, killed('guard'))
+      play(all, killed('warden'))
       await until(nobodyRuns(all.family), 'the death of the daemon')
     })
 

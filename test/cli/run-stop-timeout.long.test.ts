@@ -53,13 +53,13 @@ describe('during a stop that outlasts the lease', { concurrent: true }, () => {
   test.for([
     ['SIGSTOP', 'supervisor'],
     ['SIGKILL', 'supervisor'],
-    ['SIGKILL', 'guard'],
+    ['SIGKILL', 'warden'],
     ['SIGTERM', 'supervisor'],
   ] as const)(
     '%s to the %s ends the command before the next one starts',
     async ([signal, who], { stage }) => {
       const { runs, first, command } = await longStop(stage)
-      process.kill(who === 'guard' ? parentOf(command) : first.pid, signal)
+      process.kill(who === 'warden' ? parentOf(command) : first.pid, signal)
       await leading(runs, 2)
       expect(isRunning(command)).toBe(false)
     },

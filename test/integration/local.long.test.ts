@@ -113,7 +113,7 @@ describe('a leader', () => {
     await expect.poll(() => next.leadership?.isValid(), { timeout: 20_000 }).toBe(true)
   })
 
-  it('that has a guard is replaced when the guard has ended, or after the lease', async () => {
+  it('that has a warden is replaced when the warden has ended, or after the lease', async () => {
     await leads()
     const ticket = await leader.ticket()
     const next = successor()
@@ -126,7 +126,7 @@ describe('a leader', () => {
     await expect.poll(() => next.leadership?.isValid(), { timeout: 20_000 }).toBe(true)
   })
 
-  it('that died with its guard more than a lease ago is gone at the first look', async () => {
+  it('that died with its warden more than a lease ago is gone at the first look', async () => {
     await leads()
     await leader.ticket()
     leader.kill('SIGKILL')
@@ -142,7 +142,7 @@ it.each([
   ['sessions/*/socket', 'session-lost'],
   ['sessions/*', 'revoked'],
   ['sessions/*/socket elections/*', 'revoked'],
-])('a leader with a guard that loses %s is told %s', async (files, reason) => {
+])('a leader with a warden that loses %s is told %s', async (files, reason) => {
   const folder = mkdtempSync(join(tmpdir(), 'mandate-local-'))
   const backend = local({ folder, leaseMs: 6000, onBackgroundFailure: () => undefined })
   onTestFinished(() => backend.close().then(() => rmSync(folder, { recursive: true })))

@@ -55,7 +55,7 @@ async function candidate(ahead: readonly KeyValue[]) {
     lost: () => undefined,
   } as unknown as Claim
   const key = new CandidateKey(claim, {
-    ...({ cluster, hub, patienceMs: 5000 } as unknown as KeyRangeOptions),
+    ...({ cluster, hub, timeoutMs: 5000 } as unknown as KeyRangeOptions),
     lease,
     candidateId: 'x/own',
     prefix: 'x/',

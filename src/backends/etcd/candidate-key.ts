@@ -95,12 +95,12 @@ export class CandidateKey {
   }
 
   async #join(): Promise<{ readonly revision: bigint; readonly queue: Joined }> {
-    const { cluster, prefix, key, lease, patienceMs, candidateId } = this.#options
+    const { cluster, prefix, key, lease, timeoutMs, candidateId } = this.#options
     const { signal, metadata } = this.#claim
     signal.throwIfAborted()
     const value = encodeValue(candidateId, metadata)
     const queue = await cluster.read(join(prefix, key, value, lease), {
-      withinMs: patienceMs,
+      withinMs: timeoutMs,
       // Do not abort the request itself, because its answer says whether there is a key to remove.
       wanted: () => !signal.aborted,
       uncertain: () => (this.#isUncertain = true),
@@ -157,8 +157,8 @@ export class CandidateKey {
     )
     // If the servers lose an event (etcd#18089), the candidate would wait forever. So it reads the queue again after a
     // while.
-    const { cluster, patienceMs } = this.#options
-    const limits = { clock: cluster.clock, ms: patienceMs * LOOK_AGAIN_LEASES, signal: this.#claim.signal }
+    const { cluster, timeoutMs } = this.#options
+    const limits = { clock: cluster.clock, ms: timeoutMs * LOOK_AGAIN_LEASES, signal: this.#claim.signal }
     return answerWithin(promise, undefined, limits)
   }
 
@@ -205,7 +205,7 @@ export class CandidateKey {
     value: Uint8Array,
     signal: AbortSignal | undefined,
   ): Promise<boolean> {
-    const { cluster, key, lease, patienceMs: withinMs } = this.#options
+    const { cluster, key, lease, timeoutMs: withinMs } = this.#options
     for (;;) {
       const known = { revision, at: this.#changedAt }
       const replaced = await cluster.call(replaceValue(key, known, value, lease), { signal, withinMs })

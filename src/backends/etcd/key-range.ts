@@ -20,7 +20,7 @@ export interface KeyRangeOptions {
   readonly cluster: EtcdCluster
   readonly hub: WatchHub
   /** After this time without an answer, the state counts as unknown. */
-  readonly patienceMs: number
+  readonly timeoutMs: number
 }
 
 export class KeyRange {
@@ -52,13 +52,13 @@ export class KeyRange {
   }
 
   async #read(): Promise<void> {
-    const { cluster, patienceMs } = this.#options
+    const { cluster, timeoutMs } = this.#options
     const { signal } = this.#abort
     this.#isKnown = false
     this.#watch?.close()
     // `close()` does not abort an attempt. If it did, callers with short timeouts would never fail over from a hung
     // server.
-    const limits = { wanted: () => !signal.aborted, withinMs: patienceMs, priority: this.#priority }
+    const limits = { wanted: () => !signal.aborted, withinMs: timeoutMs, priority: this.#priority }
     while (!signal.aborted) {
       try {
         return this.#follow(await cluster.read(queueOf(this.#target), limits))

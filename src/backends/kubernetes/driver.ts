@@ -85,7 +85,7 @@ interface Connection {
 
 const MEMO_ANNOTATION = 'mandate.dev/memo'
 
-/** The data with which a guard releases the Leases of a dead process. */
+/** The data with which a warden releases the Leases of a dead process. */
 interface Ticket extends Identity {
   readonly leases: readonly string[]
 }
@@ -128,7 +128,7 @@ export class KubernetesDriver implements StoreDriver {
       server,
       namespace,
       start,
-      patienceMs: intervalsOf(pace).attemptMs,
+      retryAfterMaxMs: intervalsOf(pace).attemptMs,
     })
     const store = new KubernetesLeases({
       requests,
@@ -304,7 +304,7 @@ function annotationOn(
       } catch (error) {
         // A conflict means that the leader has renewed the Lease in the meantime.
         if (error instanceof ApiFailure && error.status === 409) return false
-        throw requests.told(error, 'update', lease)
+        throw requests.translateError(error, 'update', lease)
       }
     },
   }
@@ -329,7 +329,7 @@ function twoElections(lease: string, first: string, second: string): MandateErro
 
 /**
  * The scope for an election that has none yet. It is computed as in Mandate 0.1, because leaders of that version may
- * alternate with newer ones, and guards compare their tokens.
+ * alternate with newer ones, and fencing guards compare their tokens.
  */
 function scopeOf({ authorities, server }: ClusterAccess, namespace: string): string {
   const pem = (authorities() ?? server).replace(/\s+/g, '')

@@ -19,7 +19,7 @@ export interface LeaseRequestsOptions {
    * The longest wait for one `Retry-After`, in ms. A leader renews after a third of its deadline. If it then waits for
    * another third, it can still make one more attempt.
    */
-  readonly patienceMs: number
+  readonly retryAfterMaxMs: number
 }
 
 export class LeaseRequests {
@@ -43,7 +43,7 @@ export class LeaseRequests {
       return await this.#call({ method: 'GET', path: `${this.#path}/${lease}`, signal })
     } catch (error) {
       if (error instanceof ApiFailure && error.isAbsent) return null
-      throw this.told(error, 'get', lease)
+      throw this.translateError(error, 'get', lease)
     }
   }
 
@@ -71,29 +71,37 @@ export class LeaseRequests {
       allowWatchBookmarks: 'true',
       ...query,
     })
-    const { body } = await this.#politely('watch', signal, () =>
+    const { body } = await this.#sendWithBackoff('watch', signal, () =>
       this.#options.client.stream({ method: 'GET', path: `${this.#path}?${parameters.toString()}`, signal }),
     )
     return body
   }
 
-  /** Adds the fix to the message of an error. */
-  told(error: unknown, verb: string, lease: string): unknown {
+  /** Turns an `ApiFailure` into a `MandateError` whose message names the fix. */
+  translateError(error: unknown, verb: string, lease: string): unknown {
     const { server, namespace, format, start } = this.#options
     return asMandateError(error, verb, { server, namespace, lease, format }, start.mayBeUnderWay)
   }
 
   #call(request: ApiRequest): Promise<KubernetesObject> {
     const { client } = this.#options
-    return this.#politely('lease', request.signal, () => client.call(request) as Promise<KubernetesObject>)
+    return this.#sendWithBackoff(
+      'lease',
+      request.signal,
+      () => client.call(request) as Promise<KubernetesObject>,
+    )
   }
 
   /**
    * Sends a request after waiting out the last Retry-After. The limit on that wait halves with each further refusal,
    * so that a leader always has time for another attempt before its deadline.
    */
-  async #politely<T>(kind: 'lease' | 'watch', signal: AbortSignal, send: () => Promise<T>): Promise<T> {
-    const { clock, patienceMs, start } = this.#options
+  async #sendWithBackoff<T>(
+    kind: 'lease' | 'watch',
+    signal: AbortSignal,
+    send: () => Promise<T>,
+  ): Promise<T> {
+    const { clock, retryAfterMaxMs, start } = this.#options
     const { times = 0, untilMs = 0 } = this.#refused.get(kind) ?? {}
     const leftMs = times === 0 ? 0 : untilMs - clock.monotonicMs()
     if (leftMs > 0) await pause(clock, leftMs, signal)
@@ -107,7 +115,7 @@ export class LeaseRequests {
       if (error.isStatus) start.reached()
       else if (error.status === 0 && !signal.aborted) start.missed()
       if (error.retryAfterMs !== undefined) {
-        const waitMs = Math.min(error.retryAfterMs, patienceMs / 2 ** times)
+        const waitMs = Math.min(error.retryAfterMs, retryAfterMaxMs / 2 ** times)
         this.#refused.set(kind, { times: times + 1, untilMs: clock.monotonicMs() + waitMs })
       }
       throw error

@@ -145,7 +145,11 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
       for (const changed of watchers) changed(known.seen())
       return { is: 'applied', ...applied }
     } catch (error) {
-      return notApplied(error, requests.told(error, expect === null ? 'create' : 'update', lease), expect)
+      return notApplied(
+        error,
+        requests.translateError(error, expect === null ? 'create' : 'update', lease),
+        expect,
+      )
     }
   }
 
@@ -165,7 +169,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
         signal,
         // Renewals are the heartbeat of a watch. If several of them are missing, the watch is dead.
         silenceMs: () => 2 * Math.max(leaseMs, known.seen().record?.leaseMs ?? 0),
-        told: (object, event) => {
+        onEvent: (object, event) => {
           const seen = known.pushed(object, event)
           if (seen !== undefined) for (const each of watchers) each(seen)
         },
@@ -176,7 +180,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     }
   }
 
-  /** Releases the Lease if the given process still holds it. The guard of a dead leader calls this. */
+  /** Releases the Lease if the given process still holds it. The warden of a dead leader calls this. */
   async release(
     lease: string,
     { id, incarnation }: Identity,
@@ -198,7 +202,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
       } catch (error) {
         // Another write came first, perhaps the last renewal of the dead process. So the Lease is read again.
         const isConflict = error instanceof ApiFailure && error.status === 409
-        if (!isConflict || attempt >= RELEASE_ATTEMPTS) throw requests.told(error, 'update', lease)
+        if (!isConflict || attempt >= RELEASE_ATTEMPTS) throw requests.translateError(error, 'update', lease)
       }
     }
   }
@@ -251,7 +255,7 @@ function isRenewal(record: LeaseRecord | null, { holder, incarnation, transition
   return holder !== '' && isOwn(record, { id: holder, incarnation }) && transitions === record?.transitions
 }
 
-function notApplied(error: unknown, told: unknown, expect: LeaseVersion): LeaseWrite<LeaseVersion> {
+function notApplied(error: unknown, translated: unknown, expect: LeaseVersion): LeaseWrite<LeaseVersion> {
   const status = error instanceof ApiFailure ? error.status : 0
   // A 404 means that the object was deleted since it was read, unless this write was to create it. A 409 means that
   // another write came first.
@@ -259,5 +263,5 @@ function notApplied(error: unknown, told: unknown, expect: LeaseVersion): LeaseW
   // The server sends a 4xx before it changes anything, whereas a 5xx may come from a server that wrote and then
   // failed.
   const surelyNot = status >= 400 && status < 500 && status !== 408
-  return surelyNot ? { is: 'rejected', error: told } : { is: 'unknown', error: told }
+  return surelyNot ? { is: 'rejected', error: translated } : { is: 'unknown', error: translated }
 }

@@ -20,7 +20,7 @@ export interface LeaseWatch {
   silenceMs(): number
   readonly signal: AbortSignal
   /** Called with the current Lease, or with its last state if it was deleted. */
-  told(object: KubernetesObject, event: 'changed' | 'deleted'): void
+  onEvent(object: KubernetesObject, event: 'changed' | 'deleted'): void
   /** An event may have been missed, so the listener has to read. */
   lost(): void
 }
@@ -91,7 +91,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
     const status = error instanceof ApiFailure ? error.status : 0
     if (status === 410) return 'expired'
     const end = status === 403 ? 'forbidden' : 'failed'
-    on.report(end, requests.told(error, 'watch', lease))
+    on.report(end, requests.translateError(error, 'watch', lease))
     return end
   }
   const listen = (): Timer => env.clock.setTimer(watch.silenceMs(), () => stream.destroy())
@@ -150,8 +150,8 @@ function handle(watch: LeaseWatch, line: string, at: (version: string) => void):
   if (event.type === 'ERROR') return object.code === 410 ? 'expired' : 'failed'
   const version = object.metadata?.resourceVersion
   if (typeof version === 'string') at(version)
-  if (event.type === 'ADDED' || event.type === 'MODIFIED') watch.told(object, 'changed')
-  if (event.type === 'DELETED') watch.told(object, 'deleted')
+  if (event.type === 'ADDED' || event.type === 'MODIFIED') watch.onEvent(object, 'changed')
+  if (event.type === 'DELETED') watch.onEvent(object, 'deleted')
   return undefined
 }
 

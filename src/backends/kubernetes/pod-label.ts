@@ -99,7 +99,7 @@ export class PodLabel {
         // 404: the pod is gone.
         if (led.aborted || (error instanceof ApiFailure && error.status === 404)) return
         if (attempt === 1)
-          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, null, pod) })
+          env.report({ during: `label of pod '${pod}'`, error: this.#translateError(error, null, pod) })
         await pauseAtMost(env.clock, Math.min(AGAIN_MAX_MS, attempt * AGAIN_FIRST_MS), led)
       }
     }
@@ -163,7 +163,7 @@ export class PodLabel {
         const status = error instanceof ApiFailure ? error.status : 0
         const failure = `${status} ${wanted}`
         if (failure !== refused) {
-          env.report({ during: `label of pod '${pod}'`, error: this.#told(error, wanted, pod) })
+          env.report({ during: `label of pod '${pod}'`, error: this.#translateError(error, wanted, pod) })
           if (status === 403) againMs = AGAIN_FIRST_MS
         }
         if (status >= 400 && status < 500) refused = failure
@@ -215,7 +215,7 @@ export class PodLabel {
     return requestWithin(env.clock, limits, (signal) => client.call({ method: 'PATCH', path, body, signal }))
   }
 
-  #told(cause: unknown, wanted: string | null, pod: string): Error {
+  #translateError(cause: unknown, wanted: string | null, pod: string): Error {
     const { namespace } = this.#options
     const why = messageOf(cause)
     const hints: Readonly<Record<number, string>> = {

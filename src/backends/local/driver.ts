@@ -38,7 +38,7 @@ export const localCapabilities: BackendCapabilities = {
 const POLL_MS = 100
 /** How often to check that the path still leads to the folder that is being watched. */
 const MOVED_LOOK_MS = 250
-/** The pause between two attempts while the guard of a dead process still holds the candidate id. */
+/** The pause between two attempts while the warden of a dead process still holds the candidate id. */
 const ID_RETRY_MS = 50
 
 export class LocalDriver implements StoreDriver, LocalHost {
@@ -116,7 +116,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     return session
   }
 
-  /** Called by the guard of a dead process. */
+  /** Called by the warden of a dead process. */
   async releaseSession({ session }: SessionTicket): Promise<'released' | 'gone'> {
     if (!this.folder.list('sessions').includes(session)) return 'gone'
     this.folder.remove(session)

@@ -2,7 +2,7 @@
  * The files that the candidates of one machine share:
  *
  *     sessions/SESSION/socket       answers as long as the process of this session lives
- *     sessions/SESSION/lease        the lease in ms; renamed to `guard` once the process has a guard
+ *     sessions/SESSION/lease        the lease in ms; renamed to `guard` once the process has a warden
  *     candidates/ID/SESSION         the session that uses this candidate id
  *     elections/ELECTION/SESSION    the session that leads
  *     elections/ELECTION.json       the last leader, and its token
@@ -119,10 +119,10 @@ export class Folder {
   }
 
   /**
-   * Marks a session as guarded with a rename, which works on a full disk. Does nothing if it is already marked, or
-   * gone.
+   * Marks a session as having a warden. The mark is a rename, which works on a full disk. Does nothing if the session
+   * is already marked, or gone.
    */
-  markGuarded(session: string): void {
+  markWarden(session: string): void {
     const own = this.at('sessions', session)
     unless(['ENOENT'], () => fs.renameSync(join(own, 'lease'), join(own, 'guard')))
   }

@@ -6,7 +6,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { Folder, placeOf } from './folder.ts'
 import { Lives } from './liveness.ts'
 
-function guardedSession(agoMs: number) {
+function sessionWithWarden(agoMs: number) {
   const folder = new Folder(mkdtempSync(join(tmpdir(), 'mandate-lives-')))
   const [clock, session, place] = [manualClock(), '0123456789abcdef', placeOf('elections', 'e')]
   const lives = new Lives(folder, clock, () => undefined)
@@ -27,19 +27,22 @@ function guardedSession(agoMs: number) {
 it.each([
   [500, 'ending'],
   [1500, 'gone'],
-])('a guarded session without a socket that was renewed %i ms ago is %s', async (agoMs, life) => {
-  expect(await guardedSession(agoMs).look()).toBe(life)
+])('a session with a warden but without a socket that was renewed %i ms ago is %s', async (agoMs, life) => {
+  expect(await sessionWithWarden(agoMs).look()).toBe(life)
 })
 
 it.each([
   ['remove', 'ending'],
   ['renewedAtMs', 'alive'],
-] as const)('a guarded session is gone after its lease, even if %s has failed once', async (method, life) => {
-  const { folder, clock, look } = guardedSession(500)
-  vi.spyOn(folder, method).mockImplementationOnce(() => {
-    throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
-  })
-  expect(await look()).toBe(life)
-  await clock.advanceAsync(1000)
-  expect(await look()).toBe('gone')
-})
+] as const)(
+  'a session with a warden is gone after its lease, even if %s fails once',
+  async (method, life) => {
+    const { folder, clock, look } = sessionWithWarden(500)
+    vi.spyOn(folder, method).mockImplementationOnce(() => {
+      throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
+    })
+    expect(await look()).toBe(life)
+    await clock.advanceAsync(1000)
+    expect(await look()).toBe('gone')
+  },
+)

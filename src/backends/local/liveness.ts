@@ -11,7 +11,7 @@ import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
-/** `ending` means that the process is dead, but its guard may still be stopping the commands that it started. */
+/** `ending` means that the process is dead, but its warden may still be stopping the commands that it started. */
 type Life = 'alive' | 'ending' | 'gone'
 
 /** The pause between the end of a connection and the next attempt. */
@@ -96,17 +96,17 @@ export class Lives {
       })
       socket.once('close', () => {
         this.#sockets.delete(socket)
-        const guardMs = isDead ? this.#guardMsOf(session) : 0
-        // The guard's file could not be read. The session counts as alive until the next check.
-        if (guardMs === undefined) isDead = false
+        const wardenMs = isDead ? this.#wardenMsOf(session) : 0
+        // The warden's file could not be read. The session counts as alive until the next check.
+        if (wardenMs === undefined) isDead = false
         if (isDead) this.#answered.delete(session)
-        const life = (guardMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
+        const life = (wardenMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
         resolve(life)
         this.#known.set(session, Promise.resolve(life))
         if (life === 'gone') this.#changed()
         // Check again later. The kernel closes a dead process's listening socket last, and a live process that has
         // run out of descriptors drops each connection.
-        pause(this.#clock, guardMs || RETRY_MS, this.#closed.signal)
+        pause(this.#clock, wardenMs || RETRY_MS, this.#closed.signal)
           .then(() => {
             this.#known.delete(session)
             try {
@@ -121,10 +121,10 @@ export class Lives {
   }
 
   /**
-   * Returns how long a dead process's guard may take, in ms. That is 0 if it has no guard or its lease is over, and
+   * Returns how long a dead process's warden may take, in ms. That is 0 if it has no warden or its lease is over, and
    * undefined if it is unknown.
    */
-  #guardMsOf(session: string): number | undefined {
+  #wardenMsOf(session: string): number | undefined {
     try {
       const leaseMs = Number(readFileSync(this.#folder.at('sessions', session, 'guard'), 'utf8'))
       if (this.#answered.has(session)) return leaseMs

@@ -103,7 +103,7 @@ export class LocalSession implements SessionDriver {
       )
     this.#closeTimer ??= env.clock.setTimer(this.grantedMs, close)
     this.check()
-    // A process that starts now waits only if there is a guard. Without one it may lead at once, so the loss counts
+    // A process that starts now waits only if there is a warden. Without one it may lead at once, so the loss counts
     // as a revocation.
     if (this.#isKept(`sessions/${this.#open.id}/guard`)) this.#on.ended('session-lost', sessionGone())
     return undefined
@@ -120,11 +120,11 @@ export class LocalSession implements SessionDriver {
   }
 
   /**
-   * Marks the session as guarded. From now on, this process's death frees nothing until its guard has stopped the
-   * commands that it started.
+   * Marks the session as having a warden. From now on, this process's death frees nothing until the warden has
+   * stopped the commands that it started.
    */
   ticket(): SessionTicket {
-    this.#host.folder.markGuarded(this.#open.id)
+    this.#host.folder.markWarden(this.#open.id)
     return { session: this.#open.id }
   }
 

@@ -13,13 +13,13 @@ import { stderrQueue, stdoutQueue } from './log-queue.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 
 /** A log that nobody reads must not block a leader indefinitely. */
-const LOG_PATIENCE_MS = 2000
+const LOG_TIMEOUT_MS = 2000
 
 /**
- * Writes the whole text. Gives up if the pipe is closed, or if a non-blocking pipe stays full for `patienceMs`.
+ * Writes the whole text. Gives up if the pipe is closed, or if a non-blocking pipe stays full for `timeoutMs`.
  * @throws DISK_FULL if stdout is a file on a full disk, because the exit code must not be 0 then
  */
-export function writeFully(descriptor: number, text: string, patienceMs = Infinity): 'written' | 'closed' {
+export function writeFully(descriptor: number, text: string, timeoutMs = Infinity): 'written' | 'closed' {
   const bytes = Buffer.from(text)
   let offset = 0
   for (let stalls = 0; offset < bytes.length;) {
@@ -30,7 +30,7 @@ export function writeFully(descriptor: number, text: string, patienceMs = Infini
       if (descriptor === 1 && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code)) throw noRoom(code, error)
       if (code !== 'EAGAIN') return 'closed'
       // The pipe is non-blocking and full.
-      if (stalls++ > patienceMs) return 'closed'
+      if (stalls++ > timeoutMs) return 'closed'
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1)
     }
   }
@@ -45,7 +45,7 @@ export function replaceProcessStreams(): void {
   const writerTo = (descriptor: number): Writable =>
     new Writable({
       write(chunk: Buffer, _encoding, done) {
-        writeFully(descriptor, chunk.toString(), LOG_PATIENCE_MS)
+        writeFully(descriptor, chunk.toString(), LOG_TIMEOUT_MS)
         done()
       },
     })

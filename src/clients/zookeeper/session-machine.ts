@@ -123,7 +123,7 @@ export class SessionMachine {
     const phase = this.#phase
     if (phase.is !== 'joining' || phase.connection !== connection) return
     phase.sentAt = now
-    phase.untilMs = now.ms + this.#patienceMs()
+    phase.untilMs = now.ms + this.#attemptTimeoutMs()
     this.#send(
       connection,
       encodeConnect({
@@ -234,7 +234,7 @@ export class SessionMachine {
       connection,
       server,
       sentAt: undefined,
-      untilMs: now.ms + this.#patienceMs(),
+      untilMs: now.ms + this.#attemptTimeoutMs(),
     }
     this.#effects.push({ is: 'dial', connection, server })
   }
@@ -244,7 +244,7 @@ export class SessionMachine {
    * It doubles with each round. Otherwise slow servers would be retried forever, and each attempt would leave
    * a session behind on them.
    */
-  #patienceMs(): number {
+  #attemptTimeoutMs(): number {
     const half = this.#timeoutMs / 2
     const firstMs = Math.max(Math.min(500, half), half / this.#servers.count)
     return Math.min(firstMs * 2 ** this.#servers.rounds, Math.max(firstMs, this.#options.connectMs))

@@ -22,7 +22,7 @@ export const NO_ACTIVE_TRANSACTION = '25P01'
 /** The first key of the advisory lock at which transactions queue. */
 export const LOCK_CLASS = 7218
 /** How long a newer leader waits for the transactions of former ones before it ends them. */
-export const PATIENCE_MS = 10_000
+export const GRACE_MS = 10_000
 
 /** Returns a row if the last quiet check of this transaction accepted its token. */
 export const WAS_ACCEPTED = "SELECT 1 WHERE current_setting('mandate.fence', true) = 'accepted'"
@@ -78,7 +78,7 @@ export function tokenCheck(fence: Fence, { name: table, idleMs, isQuiet = false 
   queue int := hashtext('${table}'::regclass::oid::text || own_election);
   own_timeout text := current_setting('lock_timeout');
   own_role text := current_setting('role');
-  patience interval := least('${PATIENCE_MS} ms', nullif(own_timeout, '0')::interval / 2,
+  patience interval := least('${GRACE_MS} ms', nullif(own_timeout, '0')::interval / 2,
     nullif(current_setting('statement_timeout'), '0')::interval / 2);
   newest record;
 BEGIN

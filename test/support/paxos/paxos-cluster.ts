@@ -58,7 +58,7 @@ export class PaxosCluster extends Acceptors {
         configuration: { voters: acceptorNames },
         heartbeatMs,
         stepMs: 10,
-        patience: 100,
+        unansweredMax: 100,
         quietMs: 2 * leaseMs,
       })
       this.sessions.set(session, { proposer, effects: [], timers: new Map() })

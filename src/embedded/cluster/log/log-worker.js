@@ -115,7 +115,7 @@ function replaceFile({ next: shared, file, draft, path, folder }) {
       // The next start removes the draft.
     }
     if (isDeno) closeSync(next)
-    return { batches: 1, bytes: position, notReplaced: told(error) }
+    return { batches: 1, bytes: position, notReplaced: serializeError(error) }
   }
   if (isDeno) closeSync(fd)
   fd = next
@@ -125,13 +125,13 @@ function replaceFile({ next: shared, file, draft, path, folder }) {
     closeSync(folderFd)
   } catch (error) {
     // After a crash the old file may be back, without what would be written from here on.
-    failure = told(error)
+    failure = serializeError(error)
   }
   return { batches: 1, bytes: position, ...(failure !== undefined && { error: failure }) }
 }
 
 /** @param {unknown} error */
-function told(error) {
+function serializeError(error) {
   const { code = 'unknown', message } = /** @type {NodeJS.ErrnoException} */ (error)
   return { code, message }
 }
@@ -155,7 +155,7 @@ function writeGroup(batches) {
     fdatasyncSync(fd)
     sequence += 1
   } catch (error) {
-    failure = told(error)
+    failure = serializeError(error)
   }
 }
 

@@ -147,7 +147,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
         this.#ask({ ...message, via: from })
         return
       case 'answer':
-        this.#told(message.session, from, message.replies)
+        this.#relay(message.session, from, message.replies)
         return
       default:
         this.#handovers.fromPeer(from, message)
@@ -256,11 +256,11 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
   }
 
   #answer(via: PeerId, session: SessionKey, replies: readonly Reply[]): void {
-    if (via === this.#options.self) this.#told(session, via, replies)
+    if (via === this.#options.self) this.#relay(session, via, replies)
     else this.#say(via, { kind: 'answer', session, replies })
   }
 
-  #told(session: SessionKey, from: PeerId, replies: readonly Reply[]): void {
+  #relay(session: SessionKey, from: PeerId, replies: readonly Reply[]): void {
     this.#links.get(session)?.send({ type: 'answer', session, from, replies })
   }
 

@@ -256,7 +256,7 @@ export class RaftRunner {
     if (tuning === null || message.term !== this.raft.term) return
     if (message.type === 'heartbeat-reply') tuning.answered(from, message.round, this.#now)
     if (message.type === 'heartbeat' && from === leaderOf(this.raft))
-      this.feed({ type: 'patience', leastMs: tuning.heard(message, this.#now) })
+      this.feed({ type: 'timeout-floor', leastMs: tuning.heard(message, this.#now) })
   }
 }
 

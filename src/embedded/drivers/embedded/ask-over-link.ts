@@ -18,7 +18,7 @@ export interface Asking extends Cancellable {
 }
 
 /** After this many repeats a client tries another peer, because a partitioned one still accepts requests. */
-const PATIENCE = 4
+const REPEATS_PER_PEER = 4
 
 /** @throws CANCELLED, and CLOSED when the peer of this process stopped */
 export async function askOverLink<FromHolder, ToHolder, Answer>(
@@ -42,7 +42,7 @@ export async function askOverLink<FromHolder, ToHolder, Answer>(
     timer?.cancel()
     timer = clock.setTimer(everyMs, send)
     unanswered += 1
-    if (unanswered % PATIENCE === 0) link.change('the cluster does not answer through this peer')
+    if (unanswered % REPEATS_PER_PEER === 0) link.change('the cluster does not answer through this peer')
     else link.send(question)
   }
   try {

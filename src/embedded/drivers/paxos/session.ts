@@ -50,7 +50,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   readonly #proposer: Proposer<Instant>
   readonly #outgoing: RequestBatcher<PaxosRequest>
   readonly #timers: NamedTimers
-  readonly #patience: GatewayTimeout
+  readonly #gatewayTimeout: GatewayTimeout
   readonly #candidacies: PaxosCandidacies
   readonly #pause: JumpPause
   readonly #closedBy = new Set<PeerId>()
@@ -69,7 +69,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     this.key = `${candidateId}~${env.random.id()}`
     this.#timers = new NamedTimers(clock)
     this.#late = new LateRenewals(env, { heartbeatMs, leaseMs })
-    this.#patience = new GatewayTimeout({ clock, heartbeatMs })
+    this.#gatewayTimeout = new GatewayTimeout({ clock, heartbeatMs })
     this.#proposer = createProposer({
       session: this.key,
       id: candidateId,
@@ -77,7 +77,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
       configuration: { voters },
       heartbeatMs,
       stepMs: STEP_MS,
-      patience: Math.ceil(leaseMs / heartbeatMs) + 1,
+      unansweredMax: Math.ceil(leaseMs / heartbeatMs) + 1,
       quietMs: grantorSilenceMs(leaseMs, timing) + QUIET_HEARTBEATS * heartbeatMs,
     })
     this.#candidacies = new PaxosCandidacies({
@@ -103,7 +103,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
 
   up(): void {
     this.#isUp = true
-    this.#patience.restart()
+    this.#gatewayTimeout.restart()
     const { phase } = this.#life
     if (phase === 'opening' || phase === 'open') this.#beat()
     else if (phase === 'closing') this.#askToClose()
@@ -188,7 +188,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     if (isFirst) this.#open()
     if (this.#proposer.holder.lastSequence % ASKING_HEARTBEATS === 0) this.#candidacies.stopWaiting()
     this.#candidacies.campaignNext()
-    this.#patience.check(() => this.#forsake())
+    this.#gatewayTimeout.check(() => this.#forsake())
   }
 
   #wake(instance: Instance): void {
@@ -220,7 +220,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   #renewed(): void {
     const since = supportedSince(this.#proposer.holder)
     if (since === null) return
-    this.#patience.answered()
+    this.#gatewayTimeout.answered()
     this.#renewal = { sentAt: since, grantedMs: this.#options.leaseMs }
     this.#late.note(this.#moment().lapsed)
     this.#life.renewed(this.#renewal)

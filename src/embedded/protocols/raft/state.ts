@@ -126,7 +126,7 @@ export interface Raft<Data> {
   /** The heartbeat round of that promise. */
   promiseRound: number
   /** A lower bound for the leader timeout, which the driver derives from its own measurements. */
-  patienceMs: number
+  timeoutFloorMs: number
   /** The transfer in progress. It is kept after this peer steps down, so that the outcome can be reported. */
   transfer: { readonly to: PeerId; asked: boolean } | null
 }
@@ -175,7 +175,7 @@ export function createRaft<Data>(options: RaftOptions, recovered: Recovered<Data
     tuning: null,
     promise: null,
     promiseRound: 0,
-    patienceMs: 0,
+    timeoutFloorMs: 0,
     transfer: null,
   }
 }
@@ -254,7 +254,7 @@ export function leaderTimeoutMs(raft: Raft<unknown>): readonly [min: number, max
   const { electionTimeoutMs, leastSilenceMs } = raft.options
   const [min, max] = electionTimeoutMs
   if (raft.promise === null || leastSilenceMs === undefined) return electionTimeoutMs
-  const tunedMs = Math.min(min, Math.max(leastSilenceMs, raft.promise.silenceMs, raft.patienceMs))
+  const tunedMs = Math.min(min, Math.max(leastSilenceMs, raft.promise.silenceMs, raft.timeoutFloorMs))
   return [tunedMs, (tunedMs * max) / min]
 }
 

@@ -81,8 +81,8 @@ function take<Data>(raft: Raft<Data>, out: Outbox<Data>, input: RaftInput<Data>)
     case 'tuning':
       if (raft.role.name === 'leader') raft.tuning = input.tuning
       return
-    case 'patience':
-      raft.patienceMs = Math.max(0, input.leastMs)
+    case 'timeout-floor':
+      raft.timeoutFloorMs = Math.max(0, input.leastMs)
       return
     default:
       input satisfies never

@@ -240,7 +240,7 @@ export type RaftInput<Data> =
   /** Leader: how often to send heartbeats, from the next one on. */
   | { readonly type: 'tuning'; readonly tuning: HeartbeatTuning }
   /** Follower: wait at least `leastMs` for a silent leader, even if it promises a shorter timeout. */
-  | { readonly type: 'patience'; readonly leastMs: number }
+  | { readonly type: 'timeout-floor'; readonly leastMs: number }
 
 /**
  * The driver must carry out these effects in order:

@@ -20,7 +20,7 @@ function holder() {
     leaseMs,
     heartbeatMs,
     stepMs,
-    patience: 100,
+    unansweredMax: 100,
     quietMs: 2 * leaseMs,
     configuration: { voters: acceptorNames },
   })

@@ -171,9 +171,9 @@ function repeatRounds(proposer: Proposer): void {
  */
 function maySend(proposer: Proposer): boolean {
   if (isQuiet(proposer)) return false
-  const { patience, quietMs } = proposer.options
+  const { unansweredMax, quietMs } = proposer.options
   proposer.unanswered += 1
-  if (proposer.unanswered <= patience + 1) return true
+  if (proposer.unanswered <= unansweredMax + 1) return true
   proposer.unanswered = 0
   proposer.quietUntil = proposer.now + quietMs
   return false

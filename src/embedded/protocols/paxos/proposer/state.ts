@@ -22,7 +22,7 @@ export interface ProposerOptions {
   /** The minimum time that a session waits for each one ahead of it in the queue. */
   readonly stepMs: number
   /** After this many keepalives without an answer from a majority, the session sends nothing for `quietMs`. */
-  readonly patience: number
+  readonly unansweredMax: number
   readonly quietMs: number
 }
 
