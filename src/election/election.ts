@@ -51,6 +51,13 @@ export function createElection<G extends Guarantee = 'linearizable'>(
   return new CandidateElection<G>(electionSettings(options), drain, overdueTurn, listenerOf)
 }
 
+function handoverListenerOf(o: CampaignOptions): CampaignOptions['onHandoverRequest'] {
+  // oxlint-disable-next-line typescript/no-deprecated -- still offered
+  const { onHandoverRequest = o.onAsked } = o
+  checkCallback('onHandoverRequest', onHandoverRequest)
+  return onHandoverRequest
+}
+
 /** `G` is the guarantee that the backend declares, hence the casts. */
 class CandidateElection<G extends Guarantee> implements Election<G>, CampaignContext {
   readonly name: string
@@ -162,17 +169,15 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   }
 
   readonly tryCampaign = async (o: CampaignOptions = {}): Promise<TryCampaignResult<G>> => {
-    const signal = signalOf(o, ['signal', 'onHandoverRequest'])
-    checkCallback('onHandoverRequest', o.onHandoverRequest)
-    const result = await this.#tryAlone(signal, (stop) => tryCampaign(this, stop, o.onHandoverRequest))
+    const signal = signalOf(o, ['signal', 'onHandoverRequest', 'onAsked'])
+    const onHandoverRequest = handoverListenerOf(o)
+    const result = await this.#tryAlone(signal, (stop) => tryCampaign(this, stop, onHandoverRequest))
     return result as unknown as TryCampaignResult<G>
   }
 
   readonly campaign = async (o: OwnCampaignOptions = {}): Promise<LeadershipOf<G>> => {
     const given = lenientSignalOf(o, this.settings, ['signal', 'onHandoverRequest', 'onAsked'])
-    // oxlint-disable-next-line typescript/no-deprecated -- still offered
-    const { onHandoverRequest = o.onAsked } = o
-    checkCallback('onHandoverRequest', onHandoverRequest)
+    const onHandoverRequest = handoverListenerOf(o)
     try {
       const plan = { onHandoverRequest, onRival: o[ON_RIVAL], takesTurns: o[TAKES_TURNS] }
       const leadership = await this.#alone(given, (signal) => campaign(this, signal, plan))
@@ -189,13 +194,13 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
         o,
         'an object, not a callback: write `for await (const state of election.observe())`',
       )
-    const signal = lenientSignalOf(o, this.settings)
+    const signal = lenientSignalOf(o, this.settings, ['signal'])
     this.#refuseIfClosed()
     return statesOf(this.#source, signal) as AsyncIterable<ElectionState<G>>
   }
 
   readonly current = async (o: Cancellable = {}): Promise<ElectionState<G>> => {
-    const signal = lenientSignalOf(o, this.settings)
+    const signal = lenientSignalOf(o, this.settings, ['signal'])
     this.#refuseIfClosed()
     const turn = this.#overdueTurn()
     if (turn !== undefined) await turn

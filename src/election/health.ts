@@ -48,7 +48,7 @@ export function healthSettings(
     throw invalidOption(option, given, 'a function, or an object such as { check, intervalMs: 2000 }')
   if ('isHealthy' in given) return healthSettings(withCheck(given, option), option)
   const defaults = { intervalMs: 2000, timeoutMs: 1000, failures: 3, successes: 2 }
-  const known = ['check', 'isHealthy', ...Object.keys(defaults)]
+  const known = ['check', 'isHealthy', ...Object.keys(defaults satisfies Omit<HealthSettings, 'check'>)]
   for (const key of Object.keys(given))
     if (!known.includes(key)) throw unknownOption(key, known, `${option}.`)
   const settings = { ...defaults, ...withoutAbsent(given) } as HealthSettings

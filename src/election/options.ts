@@ -17,7 +17,7 @@ import type {
 } from '../contract/backend.ts'
 import { healthSettings } from './health.ts'
 import type { HealthCheck, HealthOptions, HealthPredicateOptions, HealthSettings } from './health.ts'
-import { unknownOption, unknownOptions } from '../input/unknown-options.ts'
+import { unknownOption, unknownOptions, type KeysOf } from '../input/unknown-options.ts'
 import { DefaultCandidateId } from './candidate-id.ts'
 import { adviser, loggerOf } from './logger.ts'
 import type { ElectionLogger, NestStyleLogger } from './logger.ts'
@@ -169,7 +169,7 @@ export function metadataOf(
 }
 
 /** Refuses unknown keys, because a misspelt option would silently keep its default. */
-export function checkKeys(options: unknown, known: readonly string[], prefix: string): void {
+export function checkKeys<T, N extends string>(options: T, known: KeysOf<T, N>, prefix: string): void {
   if (typeof options !== 'object' || options === null) {
     throw invalidOption(
       prefix === '' ? 'options' : prefix.slice(0, -1),
@@ -177,22 +177,27 @@ export function checkKeys(options: unknown, known: readonly string[], prefix: st
       'an object',
     )
   }
-  for (const key of Object.keys(options)) if (!known.includes(key)) throw unknownOption(key, known, prefix)
+  for (const key of Object.keys(options))
+    if (!known.includes(key as N)) throw unknownOption(key, known, prefix)
 }
 
 /** Returns the signal from a call's options, which may have only the `known` keys. */
-export function signalOf(options: object, known: readonly string[] = ['signal']): AbortSignal | undefined {
+export function signalOf<T extends object, N extends string>(
+  options: T,
+  known: KeysOf<T, N>,
+): AbortSignal | undefined {
   if (!isSignal(options)) checkKeys(options, known, '')
   return signalIn(options)
 }
 
 /** Like `signalOf`, but only warns of unknown keys, because programs share one options object between these calls. */
-export function lenientSignalOf(
-  options: object,
+export function lenientSignalOf<T extends object, N extends string>(
+  options: T,
   { advise }: ElectionSettings,
-  known: readonly string[] = ['signal'],
+  known: KeysOf<T, N>,
 ): AbortSignal | undefined {
-  if (typeof options !== 'object' || options === null || isSignal(options)) return signalOf(options, known)
+  if (typeof options !== 'object' || options === null || isSignal(options))
+    return signalOf<T, N>(options, known)
   const unknown = unknownOptions(options, known)
   if (unknown !== undefined) advise(unknown.message)
   return signalIn(options)

@@ -208,7 +208,7 @@ function isWrite(write: unknown): boolean {
 
 function operationOf(write: ConsulWrite): KvOperation {
   const { verb: Verb, key: Key } = write
-  const index = /cas|index/.test(Verb) ? ['index'] : []
+  const index = /cas|index/.test(Verb) ? (['index'] as const) : []
   checkWriteFields('consulGuard', write, ['verb', 'key', 'value', ...index])
   const value = 'value' in write ? write.value : undefined
   if ((Verb === 'set' || Verb === 'cas') && value === undefined)

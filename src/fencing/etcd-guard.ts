@@ -144,7 +144,7 @@ function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unk
   if (!Array.isArray(writes)) throw malformed()
   return writes.map((write) => {
     const { put, value, delete: deleted } = fieldsOf(write)
-    checkWriteFields('etcdGuard', fieldsOf(write), ['put', 'value', 'delete'])
+    checkWriteFields('etcdGuard', fieldsOf(write) as EtcdWrite, ['put', 'value', 'delete'])
     if (isBytes(deleted)) return { request_delete_range: { key: base64(deleted) } }
     if (!isBytes(put) || !isBytes(value)) throw malformed()
     const key = Buffer.from(put).toString()

@@ -50,7 +50,8 @@ test('warns of an unknown option of the HTTP guard', () => {
 
 test("a store's guard warns of an unknown option, and refuses a tokenBase that is a string", () => {
   const emitted = vi.spyOn(process, 'emitWarning').mockImplementation(() => undefined)
-  checkStoreOptions('consulGuard', { url: 'a', address: 'b', tokenBase: 1n }, ['url'])
+  const options = { url: 'a', address: 'b', tokenBase: 1n }
+  checkStoreOptions<Omit<typeof options, 'address'>, 'url'>('consulGuard', options, ['url'])
   expect(emitted.mock.calls.map(([text]) => text)).toEqual([
     "consulGuard(): ignoring the unknown option 'address'; expected one of url, tokenBase",
   ])

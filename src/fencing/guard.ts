@@ -4,7 +4,7 @@
  * describes the remaining risk.
  */
 import { MandateError } from '../errors.ts'
-import { unknownOptions } from '../input/unknown-options.ts'
+import { unknownOptions, type KeysOf } from '../input/unknown-options.ts'
 import { hasStrayLineEnd } from '../input/stray-line-end.ts'
 import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
 
@@ -114,7 +114,7 @@ function fenceWith(token: bigint, scope: string, election: string): Fence {
 }
 
 /** Warns of a misspelt option, which would otherwise silently mean its default. @throws INVALID_OPTIONS */
-export function checkOptionNames(guard: string, options: unknown, names: readonly string[]): void {
+export function checkOptionNames<T, N extends string>(guard: string, options: T, names: KeysOf<T, N>): void {
   if (typeof options !== 'object' || options === null)
     throw invalidOption('options', typeof options, 'an object')
   const unknown = unknownOptions(options, names)
@@ -126,7 +126,11 @@ export function checkOptionNames(guard: string, options: unknown, names: readonl
  * options.
  * @throws INVALID_OPTIONS
  */
-export function checkStoreOptions(guard: string, options: object, names: readonly string[]): void {
+export function checkStoreOptions<T, N extends string>(
+  guard: string,
+  options: T,
+  names: KeysOf<T, N | 'tokenBase'>,
+): void {
   if (typeof options !== 'object' || options === null)
     throw invalidOption('options', typeof options, 'an object')
   const { tokenBase = 0n } = options as { readonly tokenBase?: unknown }
@@ -143,9 +147,9 @@ export function warnOnce(text: string, topic = text): void {
 }
 
 /** Warns of unknown fields, such as a misspelt `version`. They are not refused, because programs may add their own. */
-export function checkWriteFields(guard: string, write: object, known: readonly string[]): void {
-  for (const name of Object.keys(write))
-    if (!known.includes(name))
+export function checkWriteFields<T, N extends string>(guard: string, write: T, known: KeysOf<T, N>): void {
+  for (const name of Object.keys(write as object))
+    if (!known.includes(name as N))
       warnOnce(`${guard}() ignores ${name} in a write: its fields are ${known.join(', ')}`)
 }
 

@@ -5,7 +5,9 @@ import { defineBackend } from './define-backend.ts'
 import { memoryCapabilities } from '../backends/memory/driver.ts'
 import { createElection } from '../election/election.ts'
 
-it('accepts a driver with the old names facts, ask, asked and rose', async () => {
+const calls = ['campaign', 'tryCampaign'] as const
+
+it.each(calls)('%s() accepts onAsked, and a driver with facts, ask, asked and rose', async (call) => {
   let on!: CandidacyEvents
   const driver: BackendDriver = {
     facts: { ...memoryCapabilities, operatorRequests: true },
@@ -47,7 +49,7 @@ it('accepts a driver with the old names facts, ask, asked and rose', async () =>
   })
   expect(backend.facts).toBe(backend.capabilities)
   const requests: (string | null)[] = []
-  await createElection({ name: 'e', backend }).campaign({ onAsked: ({ to }) => requests.push(to) })
+  await createElection({ name: 'e', backend })[call]({ onAsked: ({ to }) => requests.push(to) })
   expect(await backend.ask?.({ election: 'e', token: 7n, to: 'b' }, {})).toBe('told')
   expect(requests).toEqual(['b'])
   await backend.close()

@@ -65,13 +65,13 @@ export const SQL_PREFIX: OptionRule = [
 ]
 
 /** @throws INVALID_OPTIONS */
-export function checkDatabase(
-  options: DatabaseOptions & { readonly database: unknown; readonly prefix?: string | undefined },
-  rules: { readonly database: OptionRule; readonly prefix: OptionRule },
+export function checkDatabase<Options extends DatabaseOptions & { readonly database: unknown }>(
+  options: Options,
+  rules: OptionRules<Omit<Options, keyof DatabaseOptions>> & { readonly database: OptionRule },
 ): void {
   const [isRight, expected] = rules.database
   const database: OptionRule = [isRight, `${expected}${hintFor(options?.database)}`, 'secret']
-  checkOptions(options, { ...RULES, ...rules, database }, (add) => {
+  checkOptions<DatabaseOptions>(options, { ...RULES, ...rules, database }, (add) => {
     if (options.database === undefined) add('database', undefined, expected)
   })
 }
