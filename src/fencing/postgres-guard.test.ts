@@ -73,6 +73,39 @@ it.each([
     expect(guards.table.refusalOf(error, fence)?.code).toBe(expected)
 })
 
+const failed = (message: string, fields: object = {}): Error => Object.assign(new Error(message), fields)
+const wrapped = (cause: Error): Error => new Error('the transaction failed', { cause })
+
+it.each([
+  ['a stale token on Bun', failed('no longer leads', { code: 'ERR_POSTGRES_SERVER_ERROR', errno: 'MD001' })],
+  ['an ended transaction on Bun, under Drizzle', wrapped(failed('terminating', { errno: '57P01' }))],
+  [
+    'an ended transaction of Prisma 8',
+    wrapped(wrapped(failed('unusable', { code: 'DRIVER.NOT_CONNECTED' }))),
+  ],
+  ['an ended statement of Prisma 8', wrapped(wrapped(failed('terminating', { code: '57P01' })))],
+  ["an ended transaction of Drizzle's driver", wrapped(failed('connection is closed'))],
+  ["an ended statement of Drizzle's driver", wrapped(failed('connection terminated unexpectedly'))],
+])('recognizes %s', (_, error) => {
+  expect(guards.table.refusalOf(error, fence)?.code).toBe('LEADERSHIP_LOST')
+})
+
+const cyclic = failed('its own cause')
+cyclic.cause = cyclic
+
+it.each([
+  [
+    'a wrapped failure of fetch',
+    wrapped(failed('fetch failed', { cause: failed('', { code: 'ECONNRESET' }) })),
+  ],
+  ['a closed connection of ioredis', failed('Connection is closed.')],
+  ["a text that contains Drizzle's", failed('the AMQP connection is closed')],
+  ["Drizzle's text in a deeper layer", wrapped(wrapped(failed('connection is closed')))],
+  ['an error that is its own cause', cyclic],
+])('does not take %s for a refusal', (_, error) => {
+  expect(guards.table.refusalOf(error, fence)).toBeUndefined()
+})
+
 it('relays the warning of the check once, from a client or from the connections of a pool', async () => {
   const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
   onTestFinished(() => warn.mockRestore())

@@ -184,7 +184,7 @@ function refusalByCheck(error: unknown, fence: Fence): ReturnType<PostgresGuard[
   if (driverError(error, STALE_TOKEN) !== undefined) return staleToken(fence)
   const foreign = driverError(error, FOREIGN_SCOPE)
   if (foreign === undefined) return undefined
-  const expected = typeof foreign.detail === 'string' ? foreign.detail : 'unknown'
+  const expected = typeof foreign['detail'] === 'string' ? foreign['detail'] : 'unknown'
   return expected === 'postgres:' ? otherBackend(fence.scope) : foreignScope(fence, expected)
 }
 
