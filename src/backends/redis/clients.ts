@@ -77,6 +77,8 @@ interface NodeRedisClient extends Client {
   readonly slots?: readonly ({ readonly master: { readonly id?: string } } | undefined)[]
   nodeClient?(node: object): Promise<NodeRedisClient>
   readonly options?: { readonly legacyMode?: boolean }
+  /** A private member of a cluster, from version 5 on. */
+  readonly _options?: { readonly defaults?: object }
   duplicate(overrides?: object): NodeRedisClient
   withTypeMapping?(mapping: object): NodeRedisClient
   eval(
@@ -293,14 +295,18 @@ async function overNodeRedis(
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   const sentinel = 'getSentinelNode' in given ? optionsOf(given) : undefined
+  // Otherwise version 6 follows a provider's maintenance notice to a new socket, and silently drops its subscriptions.
+  const stay = { maintNotifications: 'disabled' }
   // In the legacy mode of version 4, commands take callbacks.
-  const modern = given.options?.legacyMode ? { legacyMode: false } : undefined
+  const modern = { ...stay, ...(given.options?.legacyMode && { legacyMode: false }) }
+  const ofNodes = given._options && { defaults: { ...given._options.defaults, ...stay } }
   // Otherwise the copy of a cluster waits for every master, also for a dead one that has none of the keys.
-  const ofCluster = { minimizeConnections: true, useReplicas: false }
+  const ofCluster = { minimizeConnections: true, useReplicas: false, ...ofNodes }
   // Otherwise the copy of a sentinel hides a failure for 16 s, repeats requests, and fails with a dead replica.
   const ofSentinel = {
     maxCommandRediscovers: 0,
     replicaPoolSize: 0,
+    nodeClientOptions: { ...sentinel?.nodeClientOptions, ...stay },
     ...sentinelsFrom(firstSentinel, sentinel),
   }
   const copy = given.duplicate(isCluster(database) ? ofCluster : sentinel ? ofSentinel : modern)

@@ -91,6 +91,7 @@ interface SentinelOptions {
   readonly RESP?: number
   readonly keyPrefix?: unknown
   readonly sentinelRootNodes?: readonly Address[]
+  readonly nodeClientOptions?: object
   readonly sentinelClientOptions?: { readonly socket?: object }
   readonly nodeAddressMap?: Readonly<Record<string, Address>> | ((address: string) => Address | undefined)
 }
