@@ -1,5 +1,7 @@
 /** What a store tells `mandate doctor` about itself. Anything that it hides from this client is left out. */
 export interface StoreFacts {
+  /** The server's name, where one backend serves several, such as `valkey`. */
+  readonly product?: string | undefined
   readonly version?: string | undefined
   /** The clock of the server, as Unix time in ms. */
   readonly wallMs?: number | undefined

@@ -13,7 +13,10 @@ export async function redisFacts(url: string, signal: AbortSignal): Promise<Stor
       Promise.all([client.info('server'), client.time()]),
       signal,
     )
-    return { version: /redis_version:(\S+)/.exec(info)?.[1], wallMs: Number(seconds) * 1000 + 500 }
+    // Valkey also reports the version of Redis that it was forked from.
+    const [, product, version] =
+      /(valkey)_version:(\S+)/.exec(info) ?? /(redis)_version:(\S+)/.exec(info) ?? []
+    return { product, version, wallMs: Number(seconds) * 1000 + 500 }
   } finally {
     client.disconnect()
   }

@@ -128,9 +128,10 @@ it('does not keep `mandate doctor` waiting while it is silent', async () => {
   await proxy!.close()
 })
 
-it('reports its version and its clock to `mandate doctor`', async () => {
+it('reports its name, its version and its clock to `mandate doctor`', async () => {
   const facts = await redisFacts(`${server.url}?connectTimeout=9000&tls=false`, AbortSignal.timeout(10_000))
-  expect(facts.version).toMatch(/^\d+\./)
+  const [, product, , version] = (await server.operator.call('HELLO', '2')) as string[]
+  expect(facts).toMatchObject({ product, version })
   expect(Math.abs(Date.now() - (facts.wallMs ?? 0))).toBeLessThan(5000)
 })
 

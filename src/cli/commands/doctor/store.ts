@@ -10,9 +10,9 @@ import { backendKind } from '../../../url/kinds.ts'
 /** This allows for a slow response, and for HTTP dates being precise only to the second. */
 const CLOCK_OFF_MS = 5000
 
-export function versionCheck(description: BackendDescription, told: string): Check {
+export function versionCheck(description: BackendDescription, told: string, product?: string): Check {
   const tooOld = backendKind(description)?.doctor?.tooOld
-  const found = `${description.type} ${told}`
+  const found = `${product ?? description.type} ${told}`
   return tooOld?.versions.test(told) === true
     ? bad('version', `${found} is too old`, tooOld.fix)
     : good('version', found)
@@ -34,7 +34,7 @@ export async function storeChecks(description: BackendDescription): Promise<read
   // The SQL clients ignore abort signals, so the wait has to be bounded here.
   const facts = await settledOrAborted(asking, signal).catch(() => undefined)
   const { version: told, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
-  const checks = told === undefined ? [] : [versionCheck(description, told)]
+  const checks = told === undefined ? [] : [versionCheck(description, told, facts?.product)]
   if (connections !== undefined) checks.push(connectionsCheck(connections))
   for (const { name, found, fix } of problems) checks.push(bad(name, found, fix))
   if (Number.isNaN(wallMs)) return checks
