@@ -56,15 +56,16 @@ export class Heartbeats {
    *
    * Accepting a session makes the ZooKeeper leader restart its timeout (`Leader.REVALIDATE`). For a new
    * session that proves a renewal, because a majority has written it. An existing session is confirmed by the
-   * leader alone, which may have been deposed.
+   * leader alone, which may have been deposed. It counts once a write on this connection has committed, even if
+   * proving begins only later.
    */
   connected(sentAt: Now, timeoutMs: number, isNew: boolean): boolean {
     this.#timing = beatTiming(timeoutMs, this.#options.serverTickMs)
     this.#proof = new SessionRenewalProof(this.#timing.pingGapMs)
     this.#count = 0
     if (isNew || this.#options.provenBy === undefined) this.#proven(sentAt)
-    else if (this.#isProving) this.#rejoinedAt = sentAt
-    return this.#rejoinedAt !== undefined
+    else this.#rejoinedAt = sentAt
+    return this.#isProving && this.#rejoinedAt !== undefined
   }
 
   disconnected(): void {

@@ -436,6 +436,22 @@ describe('a session that needs proof of its renewals', () => {
     }
     expect(stage.all('renewed').map(({ sentAt }) => sentAt.monotonicMs)).toEqual([1, 41])
   })
+
+  it('counts from a reconnect while it was idle, once its first write has committed', () => {
+    const stage = attached({ provenBy })
+    const renewals = () => stage.all('renewed').map(({ sentAt }) => sentAt.monotonicMs)
+    const newest = () => stage.sent().at(-1) ?? [0, 0]
+    stage.lose(1000)
+    stage.attach(1100)
+    expect(stage.sent().map(([, code]) => code)).not.toContain(14)
+    // A deposed ZooKeeper leader would answer this `sync` too.
+    stage.do((machine) => machine.wake(now(1200)))
+    stage.reply(newest()[0], 1201)
+    stage.do((machine) => machine.prove(true, now(1250)))
+    expect(renewals()).toEqual([1])
+    stage.receive(committed(newest()[0]), 1251)
+    expect(renewals()).toEqual([1, 1100])
+  })
 })
 
 describe('close()', () => {
