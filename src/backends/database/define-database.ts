@@ -104,7 +104,7 @@ export function defineDatabase(
   const { leaseMs = LEASE_DEFAULT_MS } = options
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
   const timing = storeTiming(options, leaseMs)
-  const unanswered = new Map<string, string>()
+  const sessions = { unanswered: new Map<string, string>(), opened: new Map<string, string>() }
   const sweeper = new Sweeper()
   let shared: History | undefined
   return defineStore(
@@ -114,7 +114,7 @@ export function defineDatabase(
       const history = (shared ??= new History(env.clock, leaseMs))
       const notices = new Notices(env.clock)
       const table = create({ env, notices, leaseMs, connectMs, suspect: () => history.suspect() })
-      return new DatabaseDriver({ capabilities, table, notices, env, timing, unanswered, history, sweeper })
+      return new DatabaseDriver({ capabilities, table, notices, env, timing, history, sweeper, ...sessions })
     },
     backendOptions(options, timing),
   )

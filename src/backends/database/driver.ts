@@ -36,6 +36,8 @@ export interface DatabaseDriverOptions extends Database {
    * map.
    */
   readonly unanswered: Map<string, string>
+  /** By candidate id, the last session that this process opened, until it has deleted it. Also shared. */
+  readonly opened: Map<string, string>
 }
 
 export class DatabaseDriver implements StoreDriver {
@@ -65,15 +67,15 @@ export class DatabaseDriver implements StoreDriver {
   readonly #host: DatabaseHost
   readonly #sweeper: Sweeper
   readonly #unanswered: Map<string, string>
-  /** The lease of each candidate id's session in this process. */
-  readonly #ownLeases = new Map<string, number>()
+  readonly #opened: Map<string, string>
   #preparing: Promise<boolean> | undefined
   #creating: Promise<void> | undefined
   #hasStore: boolean | undefined
 
-  constructor({ capabilities, unanswered, sweeper, ...database }: DatabaseDriverOptions) {
+  constructor({ capabilities, unanswered, opened, sweeper, ...database }: DatabaseDriverOptions) {
     this.capabilities = capabilities
     this.#unanswered = unanswered
+    this.#opened = opened
     this.#sweeper = sweeper
     this.#host = new DatabaseHost(database)
   }
@@ -97,13 +99,10 @@ export class DatabaseDriver implements StoreDriver {
     const id = this.#unanswered.get(key) ?? this.#newSessionId()
     this.#unanswered.set(key, id)
     const wanted = { id, candidateId, leaseMs, forMs: leaseMs * STANDBY_LEASES }
-    const joined = await join(this.#host, wanted, {
-      signal: o.signal,
-      ownLeaseMs: this.#ownLeases.get(candidateId),
-    })
+    const joined = await join(this.#host, wanted, { signal: o.signal, ownId: this.#opened.get(candidateId) })
     this.#unanswered.delete(key)
-    this.#ownLeases.set(candidateId, leaseMs)
-    const closed = (): void => void this.#ownLeases.delete(candidateId)
+    this.#opened.set(candidateId, id)
+    const closed = (): void => void (this.#opened.get(candidateId) === id && this.#opened.delete(candidateId))
     return new DatabaseSession(this.#host, joined, { sweeper: this.#sweeper, on, closed })
   }
 

@@ -8,6 +8,7 @@
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Call, ElectionTable, LongestLease, SessionRow, View } from './election-table.ts'
+import { Leases } from './leases.ts'
 import { HISTORY_NOTE } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
@@ -34,6 +35,7 @@ type Doubt = keyof typeof DOUBTS
 /** All drivers of a backend share one, because a driver ends whenever its backend is not in use. */
 export class History {
   readonly serverClock: ServerClock
+  readonly leases: Leases
   /** The highest token that this process has read. New tokens are above it, even if the store has lost it. */
   highest = 0n
   /** The token scope in the latest response. */
@@ -66,6 +68,7 @@ export class History {
     this.#clock = clock
     this.#longest = this.#lease = { leaseMs }
     this.serverClock = new ServerClock(clock)
+    this.leases = new Leases(clock, this.serverClock)
   }
 
   /** Returns when a candidate with this lease may start working if it wins now, as a `clock.monotonicMs()` reading. */

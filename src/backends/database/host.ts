@@ -3,7 +3,7 @@ import { Batch } from './batch.ts'
 import type { Call, ElectionTable, NamedRow, Page, PageRequest } from './election-table.ts'
 import type { RowContent, RowVersion, Swap, SyncRequest } from './election-table.ts'
 import type { History } from './history.ts'
-import { Leases } from './leases.ts'
+import type { Leases } from './leases.ts'
 import type { Notices } from './notices.ts'
 import { RequestQueue } from './request-queue.ts'
 import { isElection, TOKEN_FLOOR } from './row-names.ts'
@@ -58,7 +58,7 @@ export class DatabaseHost implements Database {
     this.env = env
     this.timing = timing
     this.history = history
-    this.leases = new Leases(env.clock, history.serverClock)
+    this.leases = history.leases
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
     this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal, table.batchMax)

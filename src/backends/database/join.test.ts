@@ -3,7 +3,11 @@ import type { Adapter, ModelProcess } from '../../../test/support/database/model
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 
 const open = ({ id, backend }: ModelProcess) => backend.share({ candidateId: id }, {})
-const idInUse = { activity: 'open-session' }
+const reportThat = (text: string) => ({
+  activity: 'open-session',
+  error: { message: expect.stringContaining(text) },
+})
+const idInUse = reportThat('another process')
 const unavailable = { code: 'BACKEND_UNAVAILABLE' }
 
 describe('a process whose id has a session', () => {
@@ -29,7 +33,7 @@ describe('a process whose id has a session', () => {
 
   it.each([
     [0.5, []],
-    [2.5, [idInUse]],
+    [2.5, [reportThat('its previous session')]],
   ])('that it failed to close reports only a long wait (%f leases)', async (leases, reports) => {
     const { clock, start, within } = scene()
     const a = start('a', LEASE_MS, (table) => ({

@@ -2,7 +2,7 @@ import type { Cancellable } from '../../contract/backend.ts'
 import { duplicateId } from '../../errors.ts'
 import { idInUse, sessionGone, twoLeases } from '../../runtime/session/failures.ts'
 import { pause } from '../../waiting/pause.ts'
-import type { Call, NewSession, View } from './election-table.ts'
+import type { Call, NewSession, SessionRow, View } from './election-table.ts'
 import type { DatabaseHost } from './host.ts'
 import { STANDBY_LEASES } from './leases.ts'
 import { HISTORY_NOTE } from './row-names.ts'
@@ -15,14 +15,14 @@ export interface JoinedSession extends NewSession {
 }
 
 /**
- * Inserts the row of a session, after waiting for an earlier session of the same candidate id to end. `ownLeaseMs` is
- * the lease of the last session that this process opened for that id.
+ * Inserts the row of a session, after waiting for an earlier session of the same candidate id to end. `ownId` is the
+ * last session that this process opened for that id.
  * @throws DUPLICATE_ID if the other session keeps being renewed
  */
 export async function join(
   host: DatabaseHost,
   session: NewSession,
-  { signal, ownLeaseMs }: Cancellable & { readonly ownLeaseMs: number | undefined },
+  { signal, ownId }: Cancellable & { readonly ownId: string | undefined },
 ): Promise<JoinedSession> {
   const { env, table, queue, leases } = host
   const { candidateId, leaseMs } = session
@@ -50,7 +50,8 @@ export async function join(
       await host.evict({ lease: own, holder: candidateId })
       continue
     }
-    if (expiries.size === 0) reportWait(host, session, { leftMs, ownLeaseMs })
+    if (expiries.size === 0 && own.id === ownId) reportOwnSession(host, session, own, leftMs)
+    else if (expiries.size === 0) env.report(idInUse(candidateId, leftMs))
     // One renewal proves nothing, because the last one of a dead process may arrive late.
     if (expiries.add(own.expiresAtUs).size > 2) throw duplicateId(candidateId)
     await pause(env.clock, Math.min(leftMs + 1, leaseMs / 2, own.leaseMs / 2), signal)
@@ -77,14 +78,19 @@ async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable
   }
 }
 
-function reportWait(
+/** Explains the wait for an earlier session of this process. Up to a lease is routine after an outage. */
+function reportOwnSession(
   { env }: DatabaseHost,
   { candidateId, leaseMs }: NewSession,
-  { leftMs, ownLeaseMs }: { readonly leftMs: number; readonly ownLeaseMs: number | undefined },
+  earlier: SessionRow,
+  leftMs: number,
 ): void {
-  if (ownLeaseMs !== undefined && ownLeaseMs !== leaseMs) {
+  if (earlier.leaseMs !== leaseMs) {
     // The other election may be closed soon, so this is only reported and not refused.
-    const error = twoLeases(candidateId, leaseMs, ownLeaseMs)
+    const error = twoLeases(candidateId, leaseMs, earlier.leaseMs)
     env.report({ during: 'waiting for another election to be closed', error })
-  } else if (ownLeaseMs === undefined || leftMs > leaseMs) env.report(idInUse(candidateId, leftMs))
+  } else if (leftMs > leaseMs) {
+    const message = `this process could not close its previous session: waiting up to ${Math.ceil(leftMs / 1000)} s for it to end`
+    env.report({ during: 'opening a session', activity: 'open-session', error: new Error(message) })
+  }
 }

@@ -11,7 +11,7 @@ interface Sighting {
   readonly sinceMs: number
 }
 
-/** Decides when another process's session has expired. */
+/** Decides when a session has expired, be it another process's or an earlier one of this process. */
 export class Leases {
   readonly #clock: Clock
   readonly #serverClock: ServerClock

@@ -1,6 +1,8 @@
 /** A store whose writes survive a failover, but whose time comes from several machines. */
 import { describe, expect, it } from 'vitest'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { createElection } from '../../election/election.ts'
+import { MandateError } from '../../errors.ts'
 
 const HOUR_MS = 3_600_000
 
@@ -38,6 +40,66 @@ describe('after a change of primary', () => {
     a.cut()
     expect((await within(LEASE_MS + 50, next)).isValid()).toBe(true)
   })
+})
+
+describe('a lone leader whose session expires during a failover', () => {
+  /** Its backend is idle by the end of the outage, so the next campaign starts another driver. */
+  async function afterOutage(lastRenewal: 'answered' | 'unanswered') {
+    const { clock, server, start, within, lead } = scene({ timeFrom: 'primary' })
+    const a = start('a')
+    const election = a.election('job')
+    const first = await within(50, election.campaign())
+    await clock.advanceAsync(2.1 * LEASE_MS)
+    if (lastRenewal === 'answered') a.cut()
+    else void a.next('sync').then(() => a.cut())
+    await within(2 * LEASE_MS, first.lost)
+    void election.close()
+    await clock.advanceAsync(3 * LEASE_MS)
+    server.failOver(0)
+    a.heal()
+    a.reports.length = 0
+    const backAtMs = clock.trueMs()
+    await lead(a)
+    return { waitedMs: clock.trueMs() - backAtMs, reports: a.reports }
+  }
+
+  it('leads again at once', async () => {
+    const { waitedMs, reports } = await afterOutage('answered')
+    expect(waitedMs).toBeLessThan(50)
+    expect(reports).toEqual([])
+  })
+
+  it('waits for a lease if it has not seen its last expiry, and blames no other process', async () => {
+    const { waitedMs, reports } = await afterOutage('unanswered')
+    expect(waitedMs).toBeGreaterThanOrEqual(LEASE_MS)
+    expect(reports).toEqual([])
+  })
+})
+
+it("a second id on a backend keeps the first one's session after a lost reply to its bid", async () => {
+  const { clock, server, start, within } = scene({ timeFrom: 'primary' })
+  let isFailing = false
+  const process = start('a', LEASE_MS, (table) => ({
+    sync: (request, call) =>
+      isFailing && request.session?.candidateId === 'a'
+        ? Promise.reject(new MandateError('BACKEND_UNAVAILABLE', 'the connection broke', {}))
+        : table.sync(request, call),
+  }))
+  const { backend } = process
+  await within(50, backend.share({ candidateId: 'a' }, {}))
+  const { id } = server.sessions.get('a')!
+  // This renewal is a standby's, so it lasts for three leases.
+  await within(2 * LEASE_MS, process.next('sync'))
+  await clock.advanceAsync(0.4 * LEASE_MS)
+  void process.next('bid', { losesReply: true }).then(() => (isFailing = true))
+  const first = process.election('job').campaign()
+  await clock.advanceAsync(20)
+  expect(server.read('job').session).toBe(id)
+  void createElection({ name: 'job', backend, candidate: { id: 'b' }, logger: false }).campaign()
+  await clock.advanceAsync(0.7 * LEASE_MS)
+  expect(server.sessions.get('a')?.id).toBe(id)
+  isFailing = false
+  expect((await within(LEASE_MS, first)).isValid()).toBe(true)
 })
 
 describe('a router that is an hour ahead', () => {

@@ -108,7 +108,7 @@ export class Witness {
 
   /** Sends a request that has reached the head of the queue. @throws BACKEND_UNAVAILABLE if the session has ended */
   async sync({ names, bids, forMs, isStandby = false }: WitnessedRequest, call: Call): Promise<Snapshot> {
-    const { env, history, table } = this.#host
+    const { env, history, leases, table } = this.#host
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
       const earlier = this.#unanswered
@@ -131,6 +131,8 @@ export class Witness {
         break
       }
       if (view.isRenewed) this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: forMs! })
+      // A standby's row may stay unchanged for longer than a lease, so its age would prove nothing.
+      if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.own!)
       await history.warnOthers(table, call)
       if (renewal === undefined || view.isRenewed) return snapshot
     }
