@@ -84,16 +84,8 @@ const CONCURRENT_MAX = 16
 
 /** Creates a guard for writes to Consul's KV store. @throws INVALID_OPTIONS */
 export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
-  checkStoreOptions('consulGuard', options, [
-    'url',
-    'prefix',
-    'layout',
-    'datacenter',
-    'namespace',
-    'scope',
-    'token',
-    'fetch',
-  ])
+  const names = ['url', 'prefix', 'layout', 'datacenter', 'namespace', 'scope', 'token', 'fetch'] as const
+  checkStoreOptions('consulGuard', options, names)
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   checkLayout(layout, ['lock', 'key'])
   if (/^\/|\/$/.test(prefix))

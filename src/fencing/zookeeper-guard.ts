@@ -87,14 +87,8 @@ const KNOWN_MAX = 1000
 
 /** Creates a guard for writes to ZooKeeper. @throws INVALID_OPTIONS */
 export function zookeeperGuard(options: ZooKeeperGuardOptions): ZooKeeperGuard {
-  checkStoreOptions('zookeeperGuard', options, [
-    'servers',
-    'chroot',
-    'auth',
-    'tls',
-    'sessionMs',
-    'frameBytesMax',
-  ])
+  const names = ['servers', 'chroot', 'auth', 'tls', 'sessionMs', 'frameBytesMax'] as const
+  checkStoreOptions('zookeeperGuard', options, names)
   return new Guard(options)
 }
 

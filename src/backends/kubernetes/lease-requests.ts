@@ -71,7 +71,7 @@ export class LeaseRequests {
       allowWatchBookmarks: 'true',
       ...query,
     })
-    const { body } = await this.#sendWithBackoff('watch', signal, () =>
+    const { body } = await this.#withBackoff('watch', signal, () =>
       this.#options.client.stream({ method: 'GET', path: `${this.#path}?${parameters.toString()}`, signal }),
     )
     return body
@@ -85,22 +85,14 @@ export class LeaseRequests {
 
   #call(request: ApiRequest): Promise<KubernetesObject> {
     const { client } = this.#options
-    return this.#sendWithBackoff(
-      'lease',
-      request.signal,
-      () => client.call(request) as Promise<KubernetesObject>,
-    )
+    return this.#withBackoff('lease', request.signal, () => client.call(request) as Promise<KubernetesObject>)
   }
 
   /**
    * Sends a request after waiting out the last Retry-After. The limit on that wait halves with each further refusal,
    * so that a leader always has time for another attempt before its deadline.
    */
-  async #sendWithBackoff<T>(
-    kind: 'lease' | 'watch',
-    signal: AbortSignal,
-    send: () => Promise<T>,
-  ): Promise<T> {
+  async #withBackoff<T>(kind: 'lease' | 'watch', signal: AbortSignal, send: () => Promise<T>): Promise<T> {
     const { clock, retryAfterMaxMs, start } = this.#options
     const { times = 0, untilMs = 0 } = this.#refused.get(kind) ?? {}
     const leftMs = times === 0 ? 0 : untilMs - clock.monotonicMs()

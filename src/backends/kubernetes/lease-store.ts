@@ -145,11 +145,8 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
       for (const changed of watchers) changed(known.seen())
       return { is: 'applied', ...applied }
     } catch (error) {
-      return notApplied(
-        error,
-        requests.translateError(error, expect === null ? 'create' : 'update', lease),
-        expect,
-      )
+      const verb = expect === null ? 'create' : 'update'
+      return notApplied(error, requests.translateError(error, verb, lease), expect)
     }
   }
 
