@@ -53,7 +53,7 @@ const backOffMs = [50, 1000] as const
  */
 const leaderBackOffMs = [50, 250] as const
 
-/** After a connection that lasted this long, in ms, the voters that its peer named are trusted for one dial. */
+/** After a connection shorter than this, in ms, no peer is skipped: its peer may be cut off and name old voters. */
 const STEADY_MS = 3000
 /** With only one peer, `change()` waits this long for a message before it dials again, in ms. */
 const SILENT_MS = 1000
@@ -75,14 +75,21 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   readonly #round: PeerRound
   /** The index of the peer to dial next. Each link has its own, because other links move a shared round. */
   #position: number
+  /** How often all peers have failed in a row since the last connection. It sets the back-off. */
   #failedRounds = 0
+  /** True once a candidate has been connected. It may hold a lease from then on, so it redials sooner. */
   #mayLead = false
-  #connectedMs = 0
+  /** When the latest connection was made, on the monotonic clock. */
+  #connectedAtMs = 0
+  /** Whether the last chance to skip removed peers was taken. If so, the next one is not. */
   #hasSkipped = false
+  /** The failed dials of the current round. The round ends when there are as many as peers. */
   #problems: PeerProblem[] = []
+  /** Null while dialling or backing off. Events of any other connection are ignored. */
   #connection: ClientConnection<FromHolder> | null = null
-  #timer: Timer | null = null
-  #silence: Timer | null = null
+  #dialTimer: Timer | null = null
+  /** Set by `change()` if there is only one peer. It drops the connection unless a message arrives first. */
+  #silenceTimer: Timer | null = null
   readonly #ended = new AbortController()
 
   constructor(options: ClientOptions<FromHolder, ToHolder>, events: GatewayLinkEvents<ToHolder>) {
@@ -93,7 +100,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   }
 
   start(): void {
-    this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
+    this.#dialTimer = this.#options.clock.setTimer(0, () => this.#dial())
   }
 
   send(message: FromHolder): void {
@@ -110,7 +117,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     if (Object.keys(this.#options.peers).length > 1) return leave()
     // A new connection helps only if this one is dead, as after a firewall has forgotten it.
     const { clock } = this.#options
-    this.#silence ??= clock.setTimer(SILENT_MS, () => (this.#silence = clock.afterPoll(leave)))
+    this.#silenceTimer ??= clock.setTimer(SILENT_MS, () => (this.#silenceTimer = clock.afterPoll(leave)))
   }
 
   served(): void {
@@ -119,15 +126,15 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
 
   close(): void {
     this.#ended.abort()
-    this.#timer?.cancel()
+    this.#dialTimer?.cancel()
     this.#endSilence()
     this.#connection?.close()
     this.#connection = null
   }
 
   #endSilence(): void {
-    this.#silence?.cancel()
-    this.#silence = null
+    this.#silenceTimer?.cancel()
+    this.#silenceTimer = null
   }
 
   #dial(): void {
@@ -165,7 +172,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
         if (over) return this.#failed(address, new Error('the connection closed immediately'))
         connection = made
         this.#connection = made
-        this.#connectedMs = this.#options.clock.monotonicMs()
+        this.#connectedAtMs = this.#options.clock.monotonicMs()
         this.#failedRounds = 0
         this.#mayLead = this.#options.role === 'candidate'
         this.#problems = []
@@ -215,10 +222,10 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
   #lost(reason: string): void {
     this.#endSilence()
     this.#connection = null
-    if (this.#options.clock.monotonicMs() - this.#connectedMs >= STEADY_MS) this.#skipRemoved()
+    if (this.#options.clock.monotonicMs() - this.#connectedAtMs >= STEADY_MS) this.#skipRemoved()
     this.#round.position = this.#position
     this.#events.down(reason)
-    this.#timer = this.#options.clock.setTimer(0, () => this.#dial())
+    this.#dialTimer = this.#options.clock.setTimer(0, () => this.#dial())
   }
 
   #failed(target: string, error: unknown): void {
@@ -249,7 +256,7 @@ class Client<FromHolder, ToHolder> implements GatewayLink<FromHolder> {
     const [min, max] = this.#mayLead ? leaderBackOffMs : backOffMs
     const delayMs = exponentialMs(this.#failedRounds + 1, min, max) * (0.5 + this.#options.random.next())
     this.#failedRounds++
-    this.#timer = this.#options.clock.setTimer(delayMs, () => this.#dial())
+    this.#dialTimer = this.#options.clock.setTimer(delayMs, () => this.#dial())
   }
 }
 
