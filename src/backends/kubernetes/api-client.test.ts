@@ -1,12 +1,14 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, type Server, type ServerResponse } from 'node:http'
 import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { selfSigned } from '../../../test/servers/certificates.ts'
+import { kindOf, messageOf } from '../../errors.ts'
 import type { Credentials } from './access/access.ts'
+import { fromKubeconfig } from './access/kubeconfig.ts'
 import { refreshing } from './access/refreshing.ts'
 import { ApiClient } from './api-client.ts'
 
@@ -66,6 +68,55 @@ it('reloads the CAs after it has rejected a certificate', async () => {
   const call = () => client.call({ method: 'GET', path: '/', signal: new AbortController().signal })
   await expect(call()).rejects.toThrow('certificate')
   await expect(call()).resolves.toEqual({})
+})
+
+describe.each([
+  ['a token', true, '401: the API server gave no reason'],
+  ["the server's certificate", false, 'certificate'],
+])('after the refusal of %s', (_, skipsVerification, refusal) => {
+  it.each([
+    ['is damaged', (text: string) => `${text}: [`, 'cannot be read: '],
+    ['is gone', () => undefined, 'cannot be read: it no longer exists'],
+    ['names a missing file', (text: string) => text.replace('token:', 'tokenFile:'), 'as tokenFile'],
+    ['names another server', (text: string) => text.replace('.0.1:', '.0.2:'), 'now has another server'],
+  ])('the error says that the kubeconfig %s, until it is repaired', async (_how, change, reason) => {
+    const folder = mkdtempSync(join(tmpdir(), 'mandate-reload-'))
+    onTestFinished(() => rmSync(folder, { recursive: true }))
+    const files = selfSigned(folder, 'server')
+    const tls = { cert: readFileSync(files.cert), key: readFileSync(files.key) }
+    const server = createSecureServer(tls, (_request, response) => response.writeHead(401).end())
+    await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+    const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}`
+    const path = join(folder, 'config')
+    const text = `
+current-context: here
+contexts: [{ name: here, context: { cluster: home, user: me } }]
+clusters: [{ name: home, cluster: { server: '${url}', insecure-skip-tls-verify: ${skipsVerification} } }]
+users: [{ name: me, user: { token: old } }]
+`
+    writeFileSync(path, text)
+    const access = await fromKubeconfig({ env: { KUBECONFIG: path }, nowMs: () => 0, wallMs: () => 0 })
+    const client = new ApiClient(access!)
+    onTestFinished(async () => {
+      await client.close()
+      server.close()
+    })
+    const { signal } = new AbortController()
+    const failure = () => client.call({ method: 'GET', path: '/', signal }).catch((error: unknown) => error)
+    const plain = await failure()
+    expect(messageOf(plain)).toContain(refusal)
+
+    const changed = change(text)
+    if (changed === undefined) rmSync(path)
+    else writeFileSync(path, changed)
+    const explained = await failure()
+    expect(messageOf(explained)).toContain(`${messageOf(plain)}. The earlier settings are still in use`)
+    expect(messageOf(explained)).toContain(reason)
+    expect(kindOf(explained)).toBe(kindOf(plain))
+
+    writeFileSync(path, text)
+    expect(messageOf(await failure())).toBe(messageOf(plain))
+  })
 })
 
 async function clientOf(server: Server): Promise<ApiClient> {

@@ -88,6 +88,7 @@ export class ApiClient {
     const { status, headers } = exchanged.answer
     if (status >= 200 && status < 300) return exchanged
     const failure = failureOf(status, headers, await this.#textOf(exchanged, request.signal))
+    if (status === 401) failure.message += this.#reloadNote()
     // A server sends Retry-After when it is overloaded or shutting down. A new connection may reach another one.
     if (failure.retryAfterMs !== undefined) this.#distrust(exchanged.pool)
     throw failure
@@ -127,8 +128,9 @@ export class ApiClient {
       },
     }
     const answer = await pool.send(options).catch(async (error: unknown) => {
-      if (isTlsFailure(kindOf(error))) await access.distrusted?.()
-      return this.#failed(pool, signal, error)
+      if (!isTlsFailure(kindOf(error))) return this.#failed(pool, signal, error)
+      await access.distrusted?.()
+      return this.#failed(pool, signal, error, this.#reloadNote())
     })
     return answer === undefined ? this.#send(request) : { answer, credentials, pool }
   }
@@ -145,10 +147,15 @@ export class ApiClient {
     return textOf(answer.body, MAX_BODY_BYTES).catch((error: unknown) => this.#failed(pool, signal, error))
   }
 
-  #failed(pool: ConnectionPool, signal: AbortSignal, cause: unknown): never {
+  #failed(pool: ConnectionPool, signal: AbortSignal, cause: unknown, note = ''): never {
     this.#distrust(pool)
     const why = signal.aborted ? 'no answer in time' : messageOf(cause)
-    throw new ApiFailure(0, why, { cause })
+    throw new ApiFailure(0, why + note, { cause })
+  }
+
+  #reloadNote(): string {
+    const problem = this.#access.reloadProblem?.()
+    return problem === undefined ? '' : `. The earlier settings are still in use, because ${problem}`
   }
 
   /**

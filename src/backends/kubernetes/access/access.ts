@@ -22,6 +22,8 @@ export interface ClusterAccess {
   readonly authorities: () => string | undefined
   /** Call this after rejecting the server's certificate. Resolves when the CAs have been read again. */
   distrusted?(): Promise<void>
+  /** Why the credentials and CAs could not be read again after the last refusal. Undefined if they could. */
+  reloadProblem?(): string | undefined
   /** Accepts any certificate of the server. */
   readonly skipVerification: boolean
   /** The name that the server's certificate must have, if it differs from the host. */

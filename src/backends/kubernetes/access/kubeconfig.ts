@@ -4,7 +4,7 @@
 import { homedir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { fieldsOf, textIn, type Fields } from '../../../clients/foreign-data.ts'
-import { MandateError } from '../../../errors.ts'
+import { MandateError, messageOf } from '../../../errors.ts'
 import { isContent } from '../../../input/inline-secret.ts'
 import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, oneDocument, yamlProblem } from '../../../input/text-file.ts'
@@ -77,25 +77,30 @@ export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<Cluster
   /** Rereads the files, because a login may have written a new token or a new CA into them. */
   const readAgain = async (): Promise<void> => {
     const again = await mergedFiles(merged.files)
+    if (again.files.length === 0) throw unreadable(merged.files.join(', '), 'it no longer exists')
     const { fields } = entryOf(again, 'contexts', name)
     const newUser = entryOf(again, 'users', textIn(fields, 'user') ?? '')
     const newCluster = entryOf(again, 'clusters', textIn(fields, 'cluster') ?? '')
     // The credentials of another server must not be sent to this one.
-    if (serverOf(newCluster, newUser) !== server) return
+    if (serverOf(newCluster, newUser) !== server)
+      throw wrong(again, `context '${name}' now has another server`)
     authorities = textOrFile(newCluster, 'certificate-authority', o.nowMs)
     if (JSON.stringify(newUser) !== JSON.stringify(known))
       credentials = credentialsOf((known = newUser), newCluster, o)
   }
+  let reloadProblem: string | undefined
+  const reload = async () => void (reloadProblem = await readAgain().then(() => undefined, messageOf))
   return {
     // Strip credentials from the URL. No request uses them, and messages show the URL.
     server: server.replace(/\/+$/, '').replace(/(?<=^\w+:\/\/)[^/]*@/, ''),
     namespace: textIn(context, 'namespace') ?? 'default',
     authorities: () => authorities(),
-    distrusted: () => readAgain().catch(() => undefined),
+    distrusted: reload,
+    reloadProblem: () => reloadProblem,
     skipVerification: skipsVerification(cluster),
     serverName: textIn(cluster.fields, 'tls-server-name'),
     credentials: async (request) => {
-      if (request.renew) await readAgain().catch(() => undefined)
+      if (request.renew) await reload()
       return credentials(request)
     },
   }
