@@ -156,7 +156,7 @@ const VARIABLES_HELP =
 function build(act: Act): Command {
   const program = new Command('mandate')
     .description(
-      'Leader election: exactly one of your replicas does the work.\n\n' +
+      'Leader election: one replica at a time does the work.\n\n' +
         'Choose a backend with MANDATE_BACKEND=postgres://…, or with the URL of another store or an embedded cluster.',
     )
     .version(version, '-V, --version', 'print the version')
