@@ -13,7 +13,7 @@ type Address = ReturnType<typeof nodeOf>
 
 const REQUEST = /\*5\r\n\$6\r\nclient\r\n\$19\r\nmaint_notifications\r\n(?:\$\d+\r\n.*\r\n){3}/i
 /** Redis itself rejects the request, so the provider sends this command in its place, which also answers OK. */
-const HARMLESS = '*3\r\n$6\r\nCLIENT\r\n$7\r\nSETNAME\r\n$1\r\nm\r\n'
+const HARMLESS = '*2\r\n$6\r\nSELECT\r\n$1\r\n0\r\n'
 
 let server: RedisServer
 let node: RedisServer
@@ -84,17 +84,18 @@ it.each(Object.entries(clients))(
     const leader = electionOn(redis({ ...options, database: store.url }))
     const standby = electionOn(redis({ ...options, database }))
     await leader.campaign()
-    const won = standby.campaign()
+    const won = standby.lead(() => 'won')
     const subscribers = async () => String(await store.operator.client('LIST', 'TYPE', 'PUBSUB'))
     const subscriber = async () => /^id=(\d+) .* name=shop-app .* sub=1 /m.exec(await subscribers())?.[1]
-    await expect.poll(subscriber).toBeDefined()
+    await expect.poll(() => standby.state).toMatchObject({ type: 'waiting', reason: 'standby' })
     const former = await subscriber()
+    expect(former).toBeDefined()
 
     expect(provider.informed.size).toBe(0)
     provider.closeAll()
     await expect.poll(async () => ((await subscriber()) ?? former) !== former).toBe(true)
     await leader.close()
-    expect((await won).isValid()).toBe(true)
+    expect(await won).toBe('won')
     await standby.close()
 
     // The application's own client still asks for the notices.
