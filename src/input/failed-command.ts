@@ -6,9 +6,23 @@ import { hidden } from './secrets.ts'
 
 const FAILED = 'Command failed: '
 
-/** The line ends at a line break that is neither quoted nor escaped. execa adds the exit code to the same words. */
-const failedCommand =
-  /(Command failed(?: with (?:exit code \d+|E[A-Z]+))?: )\s*((?:[^\n'"\\]+|'[^']*'|"[^"]*"|\\\n|.)*)/g
+/** What Node.js and execa write after `Command`, and what execa may add to that. */
+const endings = [
+  ' failed',
+  String.raw` timed out after \d+ milliseconds`,
+  ' was (?:gracefully )?canceled',
+  ' was killed(?= with SIG)',
+  String.raw`'s (?:IPC )?\S+ was larger than \d+ \w+`,
+]
+const cause = String.raw`(?: with (?:exit code \d+|E[A-Z]+|SIG\w+ \([^:\n]{1,80}\)))?`
+const force = String.raw`(?: and was forcefully terminated after \d+ milliseconds)?`
+/** `Command` is a word of its own, unlike in `GetObjectCommand`, but it may follow an escaped line break. */
+const opening = String.raw`(?<!(?<!\\)\w)Command(?:${endings.join('|')})${cause}${force}: `
+/** Many wrappers put the program's output there, which begins like `ERROR:`. No program is named so, but a drive is. */
+const notOutput = String.raw`(?!\s*[^\s=]{2,}:(?:\s|$))`
+/** The line ends at a line break that is neither quoted nor escaped. */
+const commandLine = String.raw`(?:[^\n'"\\]+|'[^']*'|"[^"]*"|\\\n|.)*`
+const failedCommand = new RegExp(String.raw`(${opening})${notOutput}\s*(${commandLine})`, 'g')
 /** A quote may be unclosed, because an earlier release has cut the text off. */
 const shellWord = /(?:'[^']*'?|"[^"]*"?|`[^`]*`?|\$\([^)]*\)?|\\.|[^\s\\])+/g
 

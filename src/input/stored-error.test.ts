@@ -60,6 +60,9 @@ test.each([
   ['backup --key Hunter2; caused by: no space', 'backup ***; caused by: no space'],
   ["KEY='a Hunter…", '***'],
   ['./backup\nno space', './backup\nno space'],
+  ['D: && backup --key Hunter2', 'D: ***'],
+  ['KEY=Hunter2: backup', 'backup ***'],
+  ['Error: Command failed: backup --key Hunter2', 'Error: Command failed: backup ***'],
 ])('a failed command keeps only its name and output, in new and old records: %j', (line, kept) => {
   const [thrown, stored] = [`Command failed: ${line}`, `Command failed: ${kept}`]
   expect(storedError(new Error(thrown))).toBe(stored)
@@ -83,7 +86,26 @@ test.each([
 })
 
 test.each([
-  ['Command failed with exit code 2: mysqldump -pHunter2', 'Command failed with exit code 2: mysqldump ***'],
+  'Command failed with exit code 2',
+  'Command failed with ENOENT',
+  'Command timed out after 600000 milliseconds',
+  'Command timed out after 10 milliseconds and was forcefully terminated after 5000 milliseconds',
+  'Command was canceled',
+  'Command was gracefully canceled with exit code 1',
+  'Command was gracefully canceled with SIGTERM (Termination)',
+  'Command was killed with SIGKILL (Forced termination)',
+  'Command was killed with SIGRT1 (Application-specific signal (realtime))',
+  "Command's stdout was larger than 100000000 characters",
+  "Command's IPC output was larger than 100 messages",
+  String.raw`{"message":"nightly\nCommand failed`,
+])("hides the arguments after execa's %j", (opening) => {
+  const [thrown, stored] = ['-pHunter2 shop', '***'].map(
+    (rest) => `${opening}: mysqldump ${rest}\n\nno space`,
+  )
+  expect([storedError(thrown), hideStoredSecrets(thrown!)]).toEqual([stored, stored])
+})
+
+test.each([
   ["unable to access 'https://ghp_Hunter2@git.example/a'", "unable to access 'https://***@git.example/a'"],
   ['GET https://sk_Hunter2:@api.example', 'GET https://***@api.example'],
   ['> X-Api-Key: Hunter2\n> Accept: text/html', '> X-Api-Key: ***\n> Accept: text/html'],
@@ -97,6 +119,12 @@ test.each([
 })
 
 test.each([
+  'GetObjectCommand failed: The specified key does not exist.',
+  'S3Command failed: the bucket does not exist',
+  'Command failed: ERROR: relation "invoices" does not exist',
+  'Command failed with exit code 1: backup: no space left on device',
+  'Command was canceled by the user: the order is void',
+  'Command timed out: no answer from the server',
   'Basic validation failed for row 7',
   'Basic PostgreSQL checks and basic rate-limiting failed',
   'the plan needs a Basic subscription.',
