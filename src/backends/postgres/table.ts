@@ -31,6 +31,11 @@ import { statementsFor, type Statements } from './statements.ts'
 /** Larger requests are planned each time, because a plan from when the table was small would scan it for each row. */
 const PREPARED_ROWS_MAX = 8
 
+const preparedIfFew = (rows: readonly unknown[], o: Call): SqlCall => ({
+  ...o,
+  prepare: rows.length <= PREPARED_ROWS_MAX,
+})
+
 const json = (value: unknown): string =>
   JSON.stringify(value, (_, each: unknown) => (typeof each === 'bigint' ? String(each) : each))
 
@@ -123,7 +128,7 @@ export class PostgresTable implements ElectionTable {
 
   async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
     const values = [session, json(releases)]
-    const freed = await this.#ask('free', values, o)
+    const freed = await this.#ask('free', values, preparedIfFew(releases, o))
     // New guarded transactions can overtake a waiting release and keep its row locked forever, so record the
     // resignation.
     if (freed.length < releases.length) {
@@ -140,7 +145,7 @@ export class PostgresTable implements ElectionTable {
   async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
     const byName = (side: 'from' | 'to'): string =>
       JSON.stringify(Object.fromEntries(swaps.map((swap) => [swap.name, swap[side]])))
-    const written = await this.#ask('swap', [byName('to'), byName('from')], o)
+    const written = await this.#ask('swap', [byName('to'), byName('from')], preparedIfFew(swaps, o))
     return written.flatMap((row) => (isTrue(row['has_matched']) ? [row['name'] as string] : []))
   }
 

@@ -16,7 +16,7 @@ async function candidate(hook: (client: pg.PoolClient) => void = () => undefined
   onTestFinished(() => backend.close())
   const election = createElection({ name: 'billing', backend })
   const run = async (text: string): Promise<unknown[]> => (await clients[0]!.query(text)).rows
-  const preparedBids = () => run("SELECT FROM pg_prepared_statements WHERE statement LIKE '%INSERT%'")
+  const preparedBids = () => run("SELECT FROM pg_prepared_statements WHERE statement LIKE '%won AS%'")
   return { server, election, failures, run, preparedBids }
 }
 
