@@ -133,7 +133,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   overdueAfter: {
     flag: '--overdue-after <duration>',
-    help: 'with --once-per: report the job as overdue if no run has begun for this long, such as 25h',
+    help: 'with --once-per: report the job as overdue if no run has begun for this long, such as 26h',
     path: 'run.overdueAfter',
     ...duration,
     // A monthly job needs more than a timer allows.
