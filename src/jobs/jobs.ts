@@ -160,8 +160,8 @@ class ReplicaJobs implements Jobs {
     const { name } = this.#settings
     this.#closed.signal.throwIfAborted()
     const { backend } = this.#shared
-    const records = await readJobs(backend, name, this.#closed.signal)
-    return prometheusText(jobMetrics(name, records, backend.env.clock.wallMs()))
+    const { jobs } = await readJobs(backend, name, this.#closed.signal)
+    return prometheusText(jobMetrics(name, jobs, backend.env.clock.wallMs()))
   }
 
   readonly close = (): Promise<void> => (this.#closing ??= this.#close());

@@ -69,13 +69,19 @@ export async function readCommand(
   return stored && commandRecordOf(stored)
 }
 
-/** The jobs that `createJobs` runs or fails to run under `name`, sorted by job. */
+export interface JobsOfName {
+  /** Those that `createJobs` runs or fails to run, sorted by job. */
+  readonly jobs: readonly ListedJob[]
+  /** The list is stored but empty, which shows that the name is right. */
+  readonly areAllForgotten: boolean
+}
+
 export async function readJobs(
   backend: MemoBackend,
   name: string,
   signal: AbortSignal,
   deadRuns?: DeadRuns,
-): Promise<ListedJob[]> {
+): Promise<JobsOfName> {
   allowManyListeners(signal)
   const text = await backend.memo.read(listElection(name), { signal })
   const { jobs: listed, refusals } = parseList(text, backend.env.clock.wallMs())
@@ -92,7 +98,10 @@ export async function readJobs(
     // If nothing can be read, the fault lies with the store and not with a record.
     if (outages.length > 0 && (signal.aborted || errors.length === reads.length)) throw outages[0]
   }
-  return jobs.flatMap((job, index) => listedJob(job, reads[index]!, refusals.get(job)) ?? [])
+  return {
+    jobs: jobs.flatMap((job, index) => listedJob(job, reads[index]!, refusals.get(job)) ?? []),
+    areAllForgotten: text !== null && jobs.length === 0,
+  }
 }
 
 /** Undefined for a job that is about to get its first record. */

@@ -143,6 +143,7 @@ it('status offers to forget a job that nobody runs, and forget mentions a pause'
     /stays paused.*mandate job resume shop cleanup/,
   )
   expect(await mandateJob('forget', 'shop', 'digets')).toMatchObject({ code: 64 })
+  expect(await status()).toMatchObject({ code: 0, stdout: expect.stringMatching(/no problems\s+no jobs/) })
 })
 
 it('reaches the replicas of a Raft cluster as a client, whatever mode they use', async () => {

@@ -40,7 +40,7 @@ function replica(world: World, id: string, error?: Error) {
 async function reasons(world: World, errors: Record<string, Error> = {}) {
   const backend = limited(world.backend('reader'), new Map(Object.entries(errors)))
   onTestFinished(() => world.settle(backend.close()))
-  const jobs = await world.settle(readJobs(backend, 'jobs', new AbortController().signal))
+  const { jobs } = await world.settle(readJobs(backend, 'jobs', new AbortController().signal))
   return Object.fromEntries(jobs.map((job) => [job.job, jobHealth(job, world.clock.wallMs()).reason]))
 }
 

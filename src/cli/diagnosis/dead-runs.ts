@@ -3,21 +3,23 @@ import type { DeadRuns } from '../../jobs/read-jobs.ts'
 import type { JobRecord } from '../../jobs/record.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
 
+type ElectionRecord = readonly [election: string, record: JobRecord | undefined]
+
 /**
  * Reads records, and reads them again if some of their runs turn out to be dead. That may take a lease to find out, so
  * each call of `read` needs a time limit of its own.
  */
-export async function readConfirmed<R extends JobRecord>(
+export async function readConfirmed<T>(
   deadLeaders: DeadLeaders,
-  read: (deadRuns?: DeadRuns) => Promise<readonly R[]>,
-  electionOf: (record: R) => string,
-): Promise<readonly R[]> {
-  const records = await read()
+  read: (deadRuns?: DeadRuns) => Promise<T>,
+  recordsIn: (found: T) => readonly ElectionRecord[],
+): Promise<T> {
+  const found = await read()
   const deadRuns = new Map<string, string | null>()
-  const confirm = async (record: R): Promise<void> => {
-    const election = electionOf(record)
-    if (await deadLeaders.isDead(election)) deadRuns.set(election, record.token)
+  const confirm = async ([election, record]: ElectionRecord): Promise<void> => {
+    if (record?.outcome === 'running' && (await deadLeaders.isDead(election)))
+      deadRuns.set(election, record.token)
   }
-  await Promise.all(records.filter(({ outcome }) => outcome === 'running').map(confirm))
-  return deadRuns.size === 0 ? records : read(deadRuns)
+  await Promise.all(recordsIn(found).map(confirm))
+  return deadRuns.size === 0 ? found : read(deadRuns)
 }

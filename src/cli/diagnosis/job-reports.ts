@@ -23,39 +23,43 @@ export interface JobReport extends ListedJob {
   readonly health: JobHealth
 }
 
+export interface StoredJobs {
+  readonly jobs: readonly JobReport[]
+  /** The names whose jobs have all been forgotten. */
+  readonly emptyLists: readonly string[]
+}
+
+export const NO_JOBS: StoredJobs = { jobs: [], emptyLists: [] }
+
 /** The record of `run --once-per`, and those of `createJobs`. @throws if the store does not answer */
 export async function jobsOf(
   backend: Backend<Guarantee>,
   name: string,
   deadLeaders: DeadLeaders,
-): Promise<readonly JobReport[]> {
-  if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory') return []
+): Promise<StoredJobs> {
+  if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory') return NO_JOBS
   return readConfirmed(
     deadLeaders,
     (deadRuns) => readReports(backend, name, deadRuns),
-    ({ job, isCommand }) => (isCommand ? name : jobElection(name, job)),
+    ({ jobs }) => jobs.map((job) => [job.isCommand ? name : jobElection(name, job.job), job]),
   )
 }
 
-async function readReports(
-  backend: MemoBackend,
-  name: string,
-  deadRuns?: DeadRuns,
-): Promise<readonly JobReport[]> {
+async function readReports(backend: MemoBackend, name: string, deadRuns?: DeadRuns): Promise<StoredJobs> {
   const signal = timeLimit(answerLimitOf(backend))
-  const [command, listed = []] = await Promise.all([
+  const [command, { jobs: listed = [], areAllForgotten = false } = {}] = await Promise.all([
     readCommand(backend, name, signal, deadRuns).catch(ignoreRefusal),
     readJobs(backend, name, signal, deadRuns).catch(ignoreRefusal),
   ])
   const nowMs = backend.env.clock.wallMs()
-  return (command === undefined || command.isForgotten === true ? listed : [command, ...listed]).map(
-    (record) => ({
-      ...record,
-      name,
-      isCommand: record === command,
-      health: jobHealth(record, nowMs),
-    }),
-  )
+  const records = command === undefined || command.isForgotten === true ? listed : [command, ...listed]
+  const jobs = records.map((record) => ({
+    ...record,
+    name,
+    isCommand: record === command,
+    health: jobHealth(record, nowMs),
+  }))
+  return { jobs, emptyLists: areAllForgotten ? [name] : [] }
 }
 
 /** The jobs of all these names. @throws if the store does not answer */
@@ -63,13 +67,13 @@ export async function allJobsOf(
   backend: Backend<Guarantee>,
   names: readonly string[],
   deadLeaders: DeadLeaders,
-): Promise<readonly JobReport[]> {
-  const jobs: (readonly JobReport[])[] = []
+): Promise<StoredJobs> {
+  const all: StoredJobs[] = []
   for (let at = 0; at < names.length; at += NAMES_AT_ONCE) {
     const reads = names.slice(at, at + NAMES_AT_ONCE).map((name) => jobsOf(backend, name, deadLeaders))
-    jobs.push(...(await Promise.all(reads)))
+    all.push(...(await Promise.all(reads)))
   }
-  return jobs.flat()
+  return { jobs: all.flatMap(({ jobs }) => jobs), emptyLists: all.flatMap(({ emptyLists }) => emptyLists) }
 }
 
 /** The names that may have jobs, given the elections that have a memo. Between ticks a job has no other trace. */
@@ -81,10 +85,10 @@ export function jobNamesIn(memos: readonly string[]): readonly string[] {
 /** Leaves out the elections that these jobs use. */
 export function withoutJobElections<E extends { readonly name: string }>(
   elections: readonly E[],
-  jobs: readonly JobReport[],
+  { jobs, emptyLists }: StoredJobs,
 ): readonly E[] {
   const names = new Set(jobs.map(({ name }) => name))
-  const groups = new Set(jobs.flatMap(({ name, isCommand }) => (isCommand ? [] : name)))
+  const groups = new Set([...emptyLists, ...jobs.flatMap(({ name, isCommand }) => (isCommand ? [] : name))])
   return elections.filter(({ name }) => names.has(name) || !belongsToJobs(name, groups))
 }
 

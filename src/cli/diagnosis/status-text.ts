@@ -21,6 +21,7 @@ const PROBLEMS_MAX = 20
 export interface StatusFindings extends Findings {
   readonly backend: StatusReport['backend']
   readonly elections: readonly ElectionReport[]
+  readonly emptyLists: readonly string[]
 }
 
 export function statusText(findings: StatusFindings, problems: readonly Problem[], palette: Palette): string {
@@ -32,7 +33,7 @@ export function statusText(findings: StatusFindings, problems: readonly Problem[
   ]
   // The first line has already said why the backend cannot be read.
   const isExplained = cluster === null && !backend.reachable
-  const isFine = problems.length === 0 && tables.length > 0
+  const isFine = problems.length === 0 && tables.length + findings.emptyLists.length > 0
   return [
     headline(findings, palette) + (isFine ? `\n${palette.green('no problems')}` : ''),
     ...(isExplained
@@ -72,7 +73,8 @@ function problemTexts(problems: readonly Problem[], palette: Palette): string[] 
   return more > 0 ? [...texts, palette.red(`! and ${counted(more, 'more problem')}`)] : texts
 }
 
-function whyEmpty({ cluster, canList }: StatusFindings): string {
+function whyEmpty({ cluster, canList, emptyLists }: StatusFindings): string {
+  if (emptyLists.length > 0) return 'no jobs: all of them have been forgotten'
   if (cluster !== null)
     return cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum'
   return canList

@@ -8,8 +8,8 @@ import type { StatusReport } from './cluster-report.ts'
 import { DeadLeaders } from './dead-leaders.ts'
 import { failuresIn, failuresNamed } from './election-failures.ts'
 import type { ElectionFailure } from './election-failures.ts'
-import { allJobsOf, jobNamesIn, jobsOf, withoutJobElections } from './job-reports.ts'
-import type { JobReport } from './job-reports.ts'
+import { allJobsOf, jobNamesIn, jobsOf, NO_JOBS, withoutJobElections } from './job-reports.ts'
+import type { StoredJobs } from './job-reports.ts'
 import { listedElections, listOfCluster } from './listed-elections.ts'
 import type { ListedElections } from './listed-elections.ts'
 import { statusOf } from './peer-lists.ts'
@@ -18,8 +18,7 @@ import { foldSpreads, spreadsNamed } from './spread-reports.ts'
 import type { ListedElection, SpreadReport } from './spread-reports.ts'
 
 /** What a store holds besides ordinary elections. */
-export interface StoredWork {
-  readonly jobs: readonly JobReport[]
+export interface StoredWork extends StoredJobs {
   readonly spreads: readonly SpreadReport[]
   readonly failures: readonly ElectionFailure[]
   /** Why a part of it could not be read. The other parts are still valid. */
@@ -33,11 +32,11 @@ export const TEST_ELECTION = 'mandate-doctor'
 
 export const PREFIX_HINT = "check that the backend URL has the application's prefix"
 
-export const NO_WORK: StoredWork = { jobs: [], spreads: [], failures: [], readFailure: null }
+export const NO_WORK: StoredWork = { ...NO_JOBS, spreads: [], failures: [], readFailure: null }
 
 /** False after a failure, because there may be some. */
-export function hasNoWork({ jobs, spreads, failures, readFailure }: StoredWork): boolean {
-  return jobs.length + spreads.length + failures.length === 0 && readFailure === null
+export function hasNoWork({ jobs, emptyLists, spreads, failures, readFailure }: StoredWork): boolean {
+  return jobs.length + emptyLists.length + spreads.length + failures.length === 0 && readFailure === null
 }
 
 /** A store in which there is nothing to check is usually the wrong one, or has another prefix. Pass it `folded`. */
@@ -102,17 +101,18 @@ export class StoreReader {
 }
 
 async function gathered(
-  jobs: Promise<readonly JobReport[]>,
+  jobs: Promise<StoredJobs>,
   spreads: Promise<readonly SpreadReport[]>,
   failures: Promise<readonly ElectionFailure[]> = Promise.resolve([]),
 ): Promise<StoredWork> {
   let readFailure: string | null = null
-  const none = (error: unknown): [] => {
-    readFailure ??= readable(error)
-    return []
-  }
-  const read = await Promise.all([jobs.catch(none), spreads.catch(none), failures.catch(none)])
-  return { jobs: read[0], spreads: read[1], failures: read[2], readFailure }
+  const or = <T>(reading: Promise<T>, none: T): Promise<T> =>
+    reading.catch((error: unknown) => {
+      readFailure ??= readable(error)
+      return none
+    })
+  const read = await Promise.all([or(jobs, NO_JOBS), or(spreads, []), or(failures, [])])
+  return { ...read[0], spreads: read[1], failures: read[2], readFailure }
 }
 
 interface FoldedElection extends ListedElection {
@@ -133,13 +133,17 @@ export function folded<E extends FoldedElection>(
   const failures = new Map([...failuresIn(all), ...work.failures].map((each) => [each.election, each]))
   const named = new Set(work.spreads.map(({ name }) => name))
   const spreads = [...work.spreads, ...listed.filter(({ name }) => !named.has(name))]
-  const taken = new Set([...work.jobs, ...spreads].map(({ name }) => name)).add(TEST_ELECTION)
+  const taken = new Set([
+    TEST_ELECTION,
+    ...work.emptyLists,
+    ...[...work.jobs, ...spreads].map(({ name }) => name),
+  ])
   const isShown = ({ name, state, waiting }: E): boolean =>
     !taken.has(name) || name === kept || state !== 'vacant' || waiting.length > 0
   return {
     ...work,
     spreads,
     failures: [...failures.values()],
-    elections: withoutJobElections(elections, work.jobs).filter(isShown),
+    elections: withoutJobElections(elections, work).filter(isShown),
   }
 }

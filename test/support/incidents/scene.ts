@@ -89,7 +89,7 @@ export class Scene {
   readonly #stage = new Stage()
   readonly #replicas = new Stage()
   readonly #started: Mandate[] = []
-  readonly observer: Observer
+  observer: Observer
   readonly #wholeStore: Observer | undefined
 
   constructor(name: string, store: IncidentStore, wholeStore: Observer | undefined) {
@@ -116,6 +116,11 @@ export class Scene {
     const command = this.#stage.start(args, this.#store.app)
     this.#started.push(command)
     return command
+  }
+
+  /** The new one knows only what is in the store. */
+  replaceObserver(): void {
+    this.observer = new Observer(this.#stage, this.#store, this.name)
   }
 
   get folder(): string {

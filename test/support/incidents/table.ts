@@ -106,6 +106,20 @@ const ROWS: readonly Row[] = [
     },
   ],
   [
+    'retired',
+    'the only job is forgotten',
+    async (scene) => {
+      const replica = scene.replica('retired-1', ['job'])
+      await scene.job('trigger', 0)
+      replica.kill('SIGTERM')
+      await replica.ended
+      await scene.job('forget', 0)
+      scene.replaceObserver()
+      await scene.expect(FINE)
+      expect(await scene.observer.get('/metrics')).not.toContain('job_name="retired-report"')
+    },
+  ],
+  [
     'tenants',
     'a key keeps failing',
     async (scene) => {

@@ -134,11 +134,8 @@ export class RemoteJob {
     election: string,
     read: (signal: AbortSignal, deadRuns?: DeadRuns) => Promise<R | undefined>,
   ): Promise<R | undefined> {
-    const readAll = async (deadRuns?: DeadRuns): Promise<R[]> => {
-      const record = await this.#ask((signal) => read(signal, deadRuns))
-      return record === undefined ? [] : [record]
-    }
-    return (await readConfirmed(this.#deadLeaders, readAll, () => election))[0]
+    const readOnce = (deadRuns?: DeadRuns) => this.#ask((signal) => read(signal, deadRuns))
+    return readConfirmed(this.#deadLeaders, readOnce, (record) => [[election, record]])
   }
 
   async #ask<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {

@@ -85,6 +85,7 @@ export class WorkWatch {
     return {
       elections,
       jobs: [...(named.value?.jobs ?? []), ...jobs.filter(isOther)],
+      emptyLists: [...(named.value?.emptyLists ?? []), ...(listed.value?.emptyLists ?? [])],
       spreads: [...(named.value?.spreads ?? []), ...spreads.filter(isOther)],
       failures: named.value?.failures ?? [],
       crashLoop: this.#crashLoop(),
@@ -113,6 +114,7 @@ export class WorkWatch {
     const { name } = this.#options
     const work = await this.#reader.named(name)
     for (const { isCommand } of work.jobs) this.#uses.add(isCommand ? 'command' : 'jobs')
+    if (work.emptyLists.length > 0) this.#uses.add('jobs')
     if (work.failures.length > 0) this.#uses.add('election')
     if (work.spreads.length > 0) this.#uses.add('spread')
     const hasVanished = work.spreads.length === 0 && work.readFailure === null && this.#uses.has('spread')

@@ -77,5 +77,5 @@ function contentsOf({ elections, jobs = [], spreads = [], cluster }: Overview): 
     leader === undefined ? some(elections.length, 'election') : `${leader} leads ${elections[0]?.name}`,
     some(cluster?.peers.length ?? 0, 'peer'),
   ]
-  return parts.filter((part) => part !== '').join(', ')
+  return parts.filter((part) => part !== '').join(', ') || 'no jobs'
 }
