@@ -42,6 +42,11 @@ it.each<[string, Partial<JobRecord>, number]>([
   ['during a run that takes 20 times its usual half minute', running, 10 * MINUTE],
   ['during a run that is as long as an earlier one', { ...running, history: slow }, 3 * HOUR],
   ['during a first run of three hours', { outcome: 'running' }, 3 * HOUR],
+  [
+    'during a first run that began just before the next tick',
+    { outcome: 'running', startedAt: 57 * MINUTE, nextTick: HOUR },
+    57 * MINUTE + 61 * MINUTE,
+  ],
   ['during any run within its timeout', { ...running, nextTick: MINUTE, timeoutAt: 9 * HOUR }, 8 * HOUR],
   [
     'during a run that outlasts its period, as it always does',
@@ -69,6 +74,13 @@ it.each<[string, Partial<JobRecord>, number, string]>([
   ['overdue/hung', { ...running, pausedAt: 0 }, 16 * MINUTE, 'for 16 min'],
   ['overdue/hung', { ...running, nextTick: MINUTE }, 4 * MINUTE, 'for 4 min'],
   ['overdue/hung', { outcome: 'running', nextTick: MINUTE }, 4 * MINUTE, 'keeps its next tick waiting'],
+  ['overdue/hung', { outcome: 'running', startedAt: 57 * MINUTE, nextTick: HOUR }, 2 * HOUR, 'for 63 min'],
+  [
+    'overdue/hung',
+    { outcome: 'running', startedAt: 57 * MINUTE, nextTick: HOUR, previousTick: -HOUR },
+    63 * MINUTE,
+    'for 6 min',
+  ],
   ['overdue/hung', { outcome: 'running' }, 5 * HOUR, 'has been running on web-1 for 5 h'],
   ['overdue/hung', { ...running, timeoutAt: MINUTE }, 4 * MINUTE, 'beyond its timeout'],
 ])('a job is %s (%#)', (judgement, fields, nowMs, words) => {

@@ -47,7 +47,7 @@ export function jobHealth(record: ListedJob, nowMs: number): JobHealth {
 }
 
 function whyHung(record: ListedJob, nowMs: number): string | undefined {
-  const { outcome, startedAt, timeoutAt, nextTick, replica, history } = record
+  const { outcome, tick, startedAt, timeoutAt, nextTick, replica, history } = record
   if (outcome !== 'running' || startedAt === null) return undefined
   const runningMs = nowMs - startedAt
   const running = `has been running on ${replica} for ${roughDuration(runningMs)}`
@@ -58,7 +58,9 @@ function whyHung(record: ListedJob, nowMs: number): string | undefined {
     run.outcome === 'succeeded' || run.outcome === 'ended' ? (run.durationMs ?? []) : [],
   )
   const longestMs = Math.max(0, ...durationsMs)
-  const keepsTickWaiting = record.pausedAt === null && isPast(nextTick, nowMs)
+  // The first run of `every()` begins at once, which may be just before the next tick.
+  const delayMs = record.previousTick === null && !record.triggered ? startedAt - (tick ?? startedAt) : 0
+  const keepsTickWaiting = record.pausedAt === null && isPast(nextTick, nowMs - delayMs)
   const patienceMs = durationsMs.length > 0 ? PATIENCE_MS : FIRST_PATIENCE_MS
   if (runningMs <= Math.max(SLOWDOWN_MAX * longestMs, keepsTickWaiting ? GRACE_MS : patienceMs))
     return undefined
