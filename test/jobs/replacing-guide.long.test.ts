@@ -1,5 +1,7 @@
 /** Runs the recipes for jobs in docs/guides/replacing.md. The others run on real servers, see `testRecipes`. */
+import { once } from 'node:events'
 import { expect, it, vi } from 'vitest'
+import { memory } from '../../src/backends/memory.ts'
 import type { Backend } from '../../src/index.ts'
 import { createJobs, type Jobs } from '../../src/jobs/index.ts'
 import { testCluster } from '../../src/testing/index.ts'
@@ -8,11 +10,15 @@ import { documentedExample } from '../conformance/documented-example.ts'
 const HOUR_MS = 3_600_000
 
 const { startCleanup } = await documentedExample<{
-  startCleanup: (backend: Backend, intervalMs: number, cleanUp: () => unknown) => Jobs
+  startCleanup: (backend: Backend, intervalMs: number, cleanUp: (signal: AbortSignal) => unknown) => Jobs
 }>('guides/replacing', '## A timer')
 const { applySetting } = await documentedExample<{
   applySetting: (jobs: Jobs, expression: string | undefined, prune: () => unknown) => Promise<void>
 }>('guides/replacing', '## A job that users switch off')
+
+const { logErrors } = await documentedExample<{
+  logErrors: (logger: { error(message: string): void }) => object
+}>('guides/replacing', '## A log of errors')
 
 const newCluster = () => testCluster({ now: new Date('2027-03-01T02:30:00Z'), leaseMs: HOUR_MS })
 
@@ -29,6 +35,43 @@ it('a daily timer runs at once and then daily, although both replicas are replac
     runsAfterDeploy.push(cleanUp.mock.calls.length)
   }
   expect(runsAfterDeploy).toEqual([1, 2, 3])
+})
+
+it('a timer continues after a run has hung', async () => {
+  const cluster = newCluster()
+  const cleanUp = vi
+    .fn<(signal: AbortSignal) => unknown>()
+    .mockImplementationOnce((signal) => once(signal, 'abort'))
+  const jobs = startCleanup(cluster.process('a').backend, HOUR_MS, cleanUp)
+  await cluster.advance(2 * HOUR_MS)
+  expect(cleanUp).toHaveBeenCalledTimes(3)
+  await cluster.run(jobs.close())
+})
+
+it('a timer repeats a run whose replica has crashed', async () => {
+  const cluster = newCluster()
+  const cleanUp = vi
+    .fn<(signal: AbortSignal) => unknown>()
+    .mockImplementationOnce((signal) => once(signal, 'abort'))
+  const crashing = cluster.process('a')
+  startCleanup(crashing.backend, 24 * HOUR_MS, cleanUp)
+  await cluster.advance(1000)
+  const jobs = startCleanup(cluster.process('b').backend, 24 * HOUR_MS, cleanUp)
+  crashing.crash()
+  await cluster.advance(2 * HOUR_MS)
+  expect(cleanUp).toHaveBeenCalledTimes(2)
+  await cluster.run(jobs.close())
+})
+
+it('a failed job reaches the log of errors', async () => {
+  const error = vi.fn()
+  const jobs = startCleanup(memory(logErrors({ error })), HOUR_MS, () =>
+    Promise.reject(new Error('no space')),
+  )
+  await expect
+    .poll(() => error.mock.calls, { timeout: 20_000 })
+    .toContainEqual(["job 'cleanup': Error: no space"])
+  await jobs.close()
 })
 
 it('a job that was switched off for two nights starts with its next tick, and reports no missed one', async () => {

@@ -1,3 +1,4 @@
+import { writeFileSync } from 'node:fs'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import knex, { type Knex } from 'knex'
 import { Kysely, PostgresDialect } from 'kysely'
@@ -12,7 +13,7 @@ import { PostgresServer } from '../postgres.ts'
 import { testRecipes } from '../recipes.ts'
 
 const { fromKnex, fromTypeOrm } = await documentedExample<{
-  fromKnex: (db: Knex) => Backend
+  fromKnex: (db: Knex) => Promise<Backend>
   fromTypeOrm: (dataSource: DataSource) => Backend
 }>('guides/replacing', '## A connection from Knex or TypeORM')
 
@@ -28,7 +29,7 @@ testRecipes(() => postgres({ database: server.url, onBackgroundFailure: () => un
 it('the connections from Knex and TypeORM share an election', async () => {
   const db = knex({ client: 'pg', connection: server.url })
   const dataSource = await new DataSource({ type: 'postgres', url: server.url }).initialize()
-  const leader = createElection({ name: 'billing', backend: fromKnex(db) })
+  const leader = createElection({ name: 'billing', backend: await fromKnex(db) })
   const rival = createElection({ name: 'billing', backend: fromTypeOrm(dataSource) })
   onTestFinished(async () => {
     await Promise.all([leader.close(), rival.close(), db.destroy(), dataSource.destroy()])
@@ -37,6 +38,29 @@ it('the connections from Knex and TypeORM share an election', async () => {
   expect(await rival.tryLead(() => 'led')).toMatchObject({ ran: false })
   await leader.close()
   expect(await rival.tryLead(() => 'led')).toMatchObject({ ran: true })
+})
+
+it('the connection from Knex follows a password that changes', async () => {
+  let password = 'first'
+  await server.run("CREATE ROLE rotating SUPERUSER LOGIN PASSWORD 'first'")
+  const rules = 'host all rotating all scram-sha-256\nhost all all all trust\nlocal all all trust\n'
+  writeFileSync(`${server.folder}/data/pg_hba.conf`, rules)
+  await server.run('SELECT pg_reload_conf()')
+  const { hostname: host, port, pathname } = new URL(server.url)
+  const connection = () => ({
+    host,
+    port: Number(port),
+    database: pathname.slice(1),
+    user: 'rotating',
+    password,
+  })
+  const backend = await fromKnex(knex({ client: 'pg', connection }))
+  onTestFinished(() => backend.close())
+  await backend.start()
+  password = 'second'
+  await server.run("ALTER ROLE rotating PASSWORD 'second'")
+  await server.run("SELECT pg_terminate_backend(pid, 20000) FROM pg_stat_activity WHERE usename = 'rotating'")
+  expect(await createElection({ name: 'rotation', backend }).lead(() => 'led')).toBe('led')
 })
 
 it.each(
