@@ -84,6 +84,11 @@ export interface CandidacyRequest {
    * @default true
    */
   readonly takesTurns?: boolean | undefined
+  /**
+   * True if other work waits for this short leadership, so that a backend should not hold the candidate back at all.
+   * @default false
+   */
+  readonly isUrgent?: boolean | undefined
 }
 
 /** The timing from which `election/` computes a deadline. */

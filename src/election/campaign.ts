@@ -6,7 +6,7 @@ import type {
   SessionShare,
 } from '../contract/backend.ts'
 import { isFailureElection } from '../contract/failure-names.ts'
-import { Entry, type Outcome } from './candidacy.ts'
+import { type Hints, Entry, type Outcome } from './candidacy.ts'
 import type { CandidateState, StateTracker } from './candidate-state.ts'
 import type { RetryRule } from './retry-rule.ts'
 import type { DrainedCandidate } from './drained-candidate.ts'
@@ -44,13 +44,12 @@ export interface CampaignOptions extends Cancellable {
 
 /** Keys of the options of `campaign()` that only Mandate's own modules use. */
 export const ON_RIVAL = Symbol('onRival')
-export const TAKES_TURNS = Symbol('takesTurns')
+export const HINTS = Symbol('hints')
 
 export interface OwnCampaignOptions extends CampaignOptions {
   /** Called once for each other leadership that the candidate learns of while it waits. Not every store tells. */
   readonly [ON_RIVAL]?: () => void
-  /** As in `CandidacyRequest`. */
-  readonly [TAKES_TURNS]?: boolean
+  readonly [HINTS]?: Hints
 }
 
 /** The candidate that runs a campaign. It has at most one candidacy at a time. */
@@ -83,7 +82,7 @@ export interface SingleAttempt {
 interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
   readonly attempt?: SingleAttempt
   readonly onRival?: (() => void) | undefined
-  readonly takesTurns?: boolean | undefined
+  readonly hints?: Hints | undefined
 }
 
 /**
@@ -158,7 +157,7 @@ async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
   signal: AbortSignal,
-  { onHandoverRequest, attempt, onRival, takesTurns }: CampaignPlan,
+  { onHandoverRequest, attempt, onRival, hints }: CampaignPlan,
 ): Promise<HeldLeadershipBase | undefined> {
   const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
@@ -166,7 +165,7 @@ async function campaignOnce(
   attempt?.entered(share.session)
   let rivalToken: bigint | undefined
   const entry = new Entry(settings, share.session, {
-    takesTurns,
+    hints,
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
     waiting: () => {
       tracker.waits('standby')

@@ -21,9 +21,11 @@ export type Outcome =
   | { readonly is: 'won'; readonly leadership: HeldLeadershipBase }
   | { readonly is: 'ended'; readonly reason: LossReason; readonly cause: unknown }
 
+/** What a campaign tells the backend about how soon it may win again after a release. */
+export type Hints = Pick<CandidacyRequest, 'takesTurns' | 'isUrgent'>
+
 type EntryOptions = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
-  Pick<CandidacyRequest, 'takesTurns'> &
-  Pick<Win, 'onHandoverRequest'>
+  Pick<Win, 'onHandoverRequest'> & { readonly hints?: Hints | undefined }
 
 /** One candidacy, from entering the election to `release()`. */
 export class Entry {
@@ -41,12 +43,12 @@ export class Entry {
 
   constructor(settings: ElectionSettings, session: Session, options: EntryOptions) {
     const { backend, name, exclusivity, priority, metadata } = settings
-    const { waiting, rivalIsAlive, takesTurns, onHandoverRequest } = options
+    const { waiting, rivalIsAlive, hints, onHandoverRequest } = options
     const deadlines = deadlinesOf(session, backend.env.clock, backend.timing)
     this.#settings = settings
     this.outcome = new Promise((resolve) => (this.#decide = resolve))
     this.#candidacy = session.enter(
-      { election: name, exclusivity, priority, metadata, takesTurns },
+      { election: name, exclusivity, priority, metadata, ...hints },
       {
         waiting,
         rivalIsAlive,

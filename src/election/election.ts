@@ -12,7 +12,7 @@ import type { LeaderOf } from './leader.ts'
 import { RetryRule } from './retry-rule.ts'
 import type { AnyWork } from './run-work.ts'
 import { concurrentAttempt, tryCampaign, tryWork, type Skipped } from './try-campaign.ts'
-import { campaign, ON_RIVAL, TAKES_TURNS } from './campaign.ts'
+import { campaign, HINTS, ON_RIVAL } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
 import type { CampaignContext, CampaignOptions, OwnCampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
@@ -179,7 +179,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
     const given = lenientSignalOf(o, this.settings, ['signal', 'onHandoverRequest', 'onAsked'])
     const onHandoverRequest = handoverListenerOf(o)
     try {
-      const plan = { onHandoverRequest, onRival: o[ON_RIVAL], takesTurns: o[TAKES_TURNS] }
+      const plan = { onHandoverRequest, onRival: o[ON_RIVAL], hints: o[HINTS] }
       const leadership = await this.#alone(given, (signal) => campaign(this, signal, plan))
       return leadership as unknown as LeadershipOf<G>
     } catch (error) {

@@ -60,7 +60,7 @@ export interface Forgetting {
   readonly type: 'forget'
   readonly job: string
   readonly id: number
-  /** The next tick that the job's record had. */
+  /** The next tick in the job's record. */
   readonly nextTick: number | null
 }
 
@@ -191,7 +191,11 @@ export function asSeenAt(controls: Controls, nowMs: number): Controls {
   })
 }
 
-function mapped({ lastId, entries }: Controls, change: (entry: Control) => Control | undefined): Controls {
+/** Replaces each entry by the result of `change`, and removes it if that is undefined. */
+export function mapped(
+  { lastId, entries }: Controls,
+  change: (entry: Control) => Control | undefined,
+): Controls {
   return { lastId, entries: entries.flatMap((entry) => change(entry) ?? []) }
 }
 

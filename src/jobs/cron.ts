@@ -1,19 +1,19 @@
 /** Asks for the ticks of a `cron()` or `every()` job: each one as it falls due, and whatever was outstanding at the start. */
-import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { JobWork } from './attempt.ts'
 import { isGone, withoutForgottenTicks } from './forgetting.ts'
 import type { Job } from './job.ts'
-import { RETRY_MS } from './memos.ts'
+import { DEPLOY_MS } from './listing.ts'
 import { hasBegun, openKind, type StoredJob } from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
-/** How long a rolling deploy may take, during which old replicas still record the next tick of the old expression. */
-const DEPLOY_MS = 3_600_000
 /** The share of the time in which a tick can still begin that it may spend waiting for its wave. */
 const WAVE_SHARE = 1 / 4
 /** Most runs are over within this time, and need no standby. */
 const STAND_BY_AFTER_MS = 1000
+/** If ticks are at most this far apart, it costs more to compete for each than it is worth to share them. */
+const FREQUENT_MS = 10_000
+const HEAD_START_MS = 100
 
 export class CronTicks {
   readonly #job: Job
@@ -37,23 +37,27 @@ export class CronTicks {
     const { parts, closing } = this.#job
     const { clock } = parts.backend.env
     let nowMs = clock.wallMs()
+    let previousTick = -Infinity
     while (!closing.aborted) {
       const tick = this.#timetable.next(nowMs)
       await pauseAtMost(clock, Math.min(Math.ceil(tick - clock.wallMs()), SLEEP_MAX_MS), closing)
       nowMs = clock.wallMs()
-      if (tick <= nowMs) await this.#askInWave(this.#timetable.latest(tick, nowMs))
+      if (tick > nowMs) continue
+      const latest = this.#timetable.latest(tick, nowMs)
+      await this.#askInWave(latest, { yields: this.#yieldsAt(latest, previousTick) })
+      previousTick = latest
     }
   }
 
   async #catchUp(): Promise<void> {
-    const { backend, reports, list, controls, job } = this.#job.parts
-    const record = await this.#readPatiently()
+    const { backend, reports, controls, job } = this.#job.parts
+    const record = await this.#job.readPatiently()
     if (record === undefined) return
     reports.seen(record)
-    list.add(job, { mayBeMissing: true })
+    this.#job.listing.registered()
     const current = withoutForgottenTicks(record, controls.of(job), this.#timetable)
     // If ticks are dropped, the mark stays for replicas that have read the record before the new next tick is stored.
-    if (current === record && isGone(record, controls.of(job))) this.#job.endForgetting()
+    if (current === record && isGone(record, controls.of(job))) this.#job.listing.endForgetting()
     const { nextTick } = current
     const nowMs = backend.env.clock.wallMs()
     const outstanding = this.#timetable.firstOutstanding(current)
@@ -62,25 +66,39 @@ export class CronTicks {
     if (nextTick !== null && nextTick !== outstanding) await this.#defendNextTick()
   }
 
-  /** A tick that another replica has begun while this one waited for its wave needs no bid. */
-  async #askInWave(tick: number): Promise<void> {
+  /** A tick that another replica has begun while this one waited needs no bid. */
+  async #askInWave(tick: number, { yields = false } = {}): Promise<void> {
     const { backend, settings, waves } = this.#job.parts
-    const leftMs =
-      Math.min(tick + settings.catchUpMs, this.#timetable.next(tick)) - backend.env.clock.wallMs()
-    const place = await waves.enter(leftMs * WAVE_SHARE)
-    const record = place.hasWaited ? await this.#peek() : undefined
+    const { clock } = backend.env
+    if (yields) await pauseAtMost(clock, HEAD_START_MS, this.#job.closing)
+    const leftMs = Math.min(tick + settings.catchUpMs, this.#timetable.next(tick)) - clock.wallMs()
+    const place = await waves.enter(leftMs * WAVE_SHARE, { canWait: yields })
+    const record = yields || place.hasWaited ? await this.#peek() : undefined
     if (record !== undefined && hasBegun(tick, record)) {
       place.pass()
-      void this.#standBySoon(record)
+      void this.#standBySoon(tick, record)
     } else {
       this.#ask(tick)
       place.holdWhile(() => this.#job.isBidding)
     }
   }
 
-  async #standBySoon(record: StoredJob): Promise<void> {
+  /** Whether another replica gets a head start, because it has just run this job quickly and will probably do so again. */
+  #yieldsAt(tick: number, previousTick: number): boolean {
+    const { record, election } = this.#job.parts
+    const { history, replica } = record.newest
+    const [, outcome, , , , durationMs] = history?.find((row) => row[7] === 'tick') ?? []
+    const isFrequent = Math.max(tick - previousTick, this.#timetable.next(tick) - tick) <= FREQUENT_MS
+    const isQuick = outcome === 'succeeded' && (durationMs ?? Infinity) < STAND_BY_AFTER_MS
+    return isFrequent && isQuick && replica !== election.candidateId
+  }
+
+  async #standBySoon(tick: number, record: StoredJob): Promise<void> {
+    const { clock } = this.#job.parts.backend.env
     if (openKind(record) !== undefined) {
-      await pauseAtMost(this.#job.parts.backend.env.clock, STAND_BY_AFTER_MS, this.#job.closing)
+      await pauseAtMost(clock, STAND_BY_AFTER_MS, this.#job.closing)
+      // A tick that is due reads the record anyway, and stands by if this run is still open.
+      if (this.#timetable.next(tick) <= clock.wallMs()) return
       await this.#peek()
     }
     this.#job.advance()
@@ -96,7 +114,7 @@ export class CronTicks {
     const { clock } = this.#job.parts.backend.env
     for (let untilMs = clock.monotonicMs() + DEPLOY_MS; clock.monotonicMs() < untilMs;) {
       await pauseAtMost(clock, SLEEP_MAX_MS, this.#job.closing)
-      const record = await this.#readPatiently()
+      const record = await this.#job.readPatiently()
       if (record === undefined) return
       if (record.nextTick === this.#timetable.withNextTick(record).nextTick) continue
       this.#job.advance()
@@ -108,20 +126,5 @@ export class CronTicks {
   async #peek(): Promise<StoredJob | undefined> {
     const { parts, closing } = this.#job
     return closing.aborted ? undefined : parts.record.read(closing).catch(() => undefined)
-  }
-
-  /** Retries until the store answers. Resolves with undefined if the job is closed first. */
-  async #readPatiently(): Promise<StoredJob | undefined> {
-    const job = this.#job
-    const { clock, random } = job.parts.backend.env
-    for (let attempt = 1; !job.closing.aborted; attempt++) {
-      try {
-        return await job.read()
-      } catch (error) {
-        job.storeFailed(error)
-        await pauseAtMost(clock, backOffMs(random, attempt, ...RETRY_MS), job.closing)
-      }
-    }
-    return undefined
   }
 }

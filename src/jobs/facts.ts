@@ -7,7 +7,7 @@ import type { Timetable } from './timetable.ts'
 export interface Facts {
   /** The newest version that this replica has read or written. */
   readonly record: StoredJob
-  /** The store has lost the record, so the job is invisible until a replica writes it back. */
+  /** The store has lost the record or its latest changes, so a replica has to write it back. */
   readonly isRecordLost: boolean
   readonly controls: JobControls
   readonly pending: Pending

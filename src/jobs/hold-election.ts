@@ -1,5 +1,5 @@
 import type { Backend, Guarantee } from '../contract/backend.ts'
-import type { CampaignOptions } from '../election/campaign.ts'
+import type { OwnCampaignOptions } from '../election/campaign.ts'
 import type { Election } from '../election/election.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { settledOrAborted } from '../waiting/abort.ts'
@@ -15,7 +15,7 @@ const underWay = new WeakMap<Backend<Guarantee>, Map<string, Promise<void>>>()
 export async function holdElection(
   backend: Backend<Guarantee>,
   election: Election,
-  options: CampaignOptions,
+  options: OwnCampaignOptions,
   use: (leadership: HeldLeadership) => Promise<void>,
 ): Promise<void> {
   const holders = underWay.get(backend) ?? new Map<string, Promise<void>>()

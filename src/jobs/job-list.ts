@@ -138,7 +138,7 @@ export class JobList {
     const untilMs = env.clock.monotonicMs() + OTHER_MODE_LEASES * timing.leaseMs
     for (;;) {
       try {
-        return await this.#memo.update(change, signal)
+        return await this.#memo.update(change, { signal })
       } catch (error) {
         const isOtherMode = isMandateError(error, 'INVALID_OPTIONS') && error.details.option === 'exclusivity'
         if (!isOtherMode || env.clock.monotonicMs() >= untilMs) throw error

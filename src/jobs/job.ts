@@ -1,7 +1,7 @@
 /** One job on one replica: the loop that gathers the facts, asks `decide()`, and does what it says. */
 import { isDeepStrictEqual } from 'node:util'
 import type { OngoingFailure } from '../contract/backend.ts'
-import { ON_RIVAL, TAKES_TURNS, type OwnCampaignOptions } from '../election/campaign.ts'
+import { HINTS, ON_RIVAL, type OwnCampaignOptions } from '../election/campaign.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { isMandateError } from '../errors.ts'
 import type { Timer } from '../seams/clock.ts'
@@ -12,12 +12,13 @@ import type { JobWork } from './attempt.ts'
 import { withoutTriggers } from './controls.ts'
 import { decide, type Step } from './decide.ts'
 import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type View } from './facts.ts'
-import { forgettingIn, withoutForgetting } from './forgetting.ts'
 import { holdElection } from './hold-election.ts'
 import type { JobParts } from './job-parts.ts'
-import { RETRY_MS } from './memos.ts'
+import { Listing } from './listing.ts'
+import { coalesced, RETRY_MS } from './memos.ts'
 import { finishedTriggers } from './run-rules.ts'
 import { Runner } from './runner.ts'
+import { withVerdictsNow } from './skipped-ticks.ts'
 import { accountedTick, type StoredJob } from './stored-job.ts'
 import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
@@ -25,6 +26,7 @@ import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 export class Job {
   readonly parts: JobParts
   readonly runner: Runner
+  readonly listing: Listing
   readonly #closing = new AbortController()
   /** By tick. A call stays until its tick neither waits nor runs here. */
   readonly #calls = new Map<number, TickCall>()
@@ -41,7 +43,9 @@ export class Job {
   constructor(parts: JobParts) {
     this.parts = parts
     allowManyListeners(this.closing)
+    this.listing = new Listing(parts)
     this.runner = new Runner(parts, {
+      written: () => this.listing.recordWritten(),
       facts: () => this.#facts('held'),
       note: (change) => (this.#pending = change(this.#pending)),
     })
@@ -94,6 +98,7 @@ export class Job {
   }
 
   controlsChanged(): void {
+    this.listing.controlsChanged()
     this.runner.stopCancelled()
     this.advance()
     // Another replica may have begun a triggered run already, or the store may have lost the record with a pause.
@@ -105,21 +110,33 @@ export class Job {
     return this.#withSharedMemos(this.parts.record.read(this.closing))
   }
 
+  /** Retries until the store answers. Resolves with undefined if the job is closed first. */
+  async readPatiently(): Promise<StoredJob | undefined> {
+    const { clock, random } = this.parts.backend.env
+    for (let attempt = 1; !this.closing.aborted; attempt++) {
+      try {
+        return await this.read()
+      } catch (error) {
+        this.storeFailed(error)
+        await pauseAtMost(clock, backOffMs(random, attempt, ...RETRY_MS), this.closing)
+      }
+    }
+    return undefined
+  }
+
+  /** Writes the record back if the store has lost it, before a new replica can take the job for a new one. */
+  readonly restoreRecord = coalesced(async () => {
+    const place = await this.parts.waves.enter(Infinity, { canWait: true })
+    await this.readPatiently()
+    this.advance()
+    if (this.parts.record.isLost) place.holdWhile(() => this.isBidding)
+    else place.pass()
+  })
+
   storeFailed(error: unknown): void {
     if (this.closing.aborted) return
     this.parts.reports.storeFailed(error)
     this.parts.list.storeFailed(this.parts.job, error)
-  }
-
-  /** Lists the job again if it was forgotten. It happens in the background, and after a failure the next run tries again. */
-  endForgetting(): void {
-    const { controls, list, reports, job } = this.parts
-    const mark = forgettingIn(controls.of(job))
-    if (mark === undefined) return
-    list.add(job, { mayBeMissing: true })
-    controls
-      .update((all) => withoutForgetting(all, mark))
-      .catch((error: unknown) => reports.storeFailed(error))
   }
 
   /** Starts nothing new, and waits for the run that is under way. */
@@ -210,7 +227,7 @@ export class Job {
       signal,
       onHandoverRequest: this.runner.handOver,
       // The next tick must not wait for a standby's poll.
-      [TAKES_TURNS]: false,
+      [HINTS]: { takesTurns: false },
       [ON_RIVAL]: () =>
         void this.#look(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
     }
@@ -234,7 +251,7 @@ export class Job {
   }
 
   async #hold(leadership: HeldLeadership): Promise<void> {
-    const { record: stored, list, controls, job } = this.parts
+    const { record: stored, controls } = this.parts
     const sharesRead = controls.isBeingRead
     await this.#withSharedMemos(stored.open(this.closing))
     // A read that was sent before the win does not show who has taken a trigger since.
@@ -243,12 +260,14 @@ export class Job {
     if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claim(next.tick))) return
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid() || this.closing.aborted) return
-    list.add(job, { mayBeMissing: stored.isNew })
+    this.listing.ensure()
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
-      this.endForgetting()
+      this.listing.endForgetting({
+        isAsking: [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron'),
+      })
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)
@@ -326,9 +345,11 @@ export class Job {
   }
 
   #leaveTicksToOthers(): void {
-    for (const { tick } of decide(this.#facts('remembered')).pending.asked)
-      this.parts.reports.leftToOthers(tick)
-    this.#pending = { ...this.#pending, asked: [] }
+    const facts = this.#facts('remembered')
+    for (const { tick } of decide(facts).pending.asked) this.parts.reports.leftToOthers(tick)
+    const { pending, reports } = withVerdictsNow(facts)
+    for (const report of reports) this.parts.reports.send(report, facts.record)
+    this.#pending = { ...pending, asked: [] }
     this.#settleCalls()
   }
 }

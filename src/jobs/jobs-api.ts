@@ -92,7 +92,8 @@ export interface Jobs {
   readonly metrics: () => Promise<string>
   /**
    * Removes a retired job from `mandate status`, the dashboard and the metrics. Its record and any pause stay. If it is
-   * scheduled again, it starts with its next tick. A replica that still has it loses no tick, and lists it at its next run.
+   * scheduled again, it starts with its next tick. A replica that still has it loses no tick, and lists it again at its first run
+   * after an hour, which outlasts a rolling deploy.
    * @throws BACKEND_UNAVAILABLE, TIMEOUT, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
    */
   readonly forget: (job: string) => Promise<void>

@@ -225,6 +225,8 @@ class ReplicaJobs implements Jobs {
       {
         connected: () => {
           this.#failure = undefined
+          // The previous session may have ended because the store has lost its data.
+          if (this.#phase.type === 'ready') for (const job of this.#jobs.values()) void job.restoreRecord()
           if (this.#phase.type !== 'closed') this.#phase = { type: 'ready', since: this.#nowMs }
         },
         failed: (error) => (this.#failure = { error, since: this.#failure?.since ?? this.#nowMs }),

@@ -1,5 +1,6 @@
 /** People pause a job because running it does harm, so a pause has to outlast a store that loses data. */
 import { controlsOf, KEPT_MS, type Control, type Controls, type Pause } from './controls.ts'
+import { latestMarks } from './forgetting.ts'
 import { MEMO_BYTES } from './memos.ts'
 
 /** A version of the controls, and when the store showed it. */
@@ -14,7 +15,7 @@ export interface Sighting {
  * week, or sooner in a crowded memo, so in those cases its absence proves nothing.
  */
 export function lostPauses(before: Sighting, now: Sighting): readonly Pause[] {
-  const isCrowded = now.bytes > 0 && Math.max(before.bytes, now.bytes) > MEMO_BYTES / 3
+  const isCrowded = now.bytes > 0 && [before, now].some((each) => bytesWithoutMarks(each) > MEMO_BYTES / 3)
   if (isCrowded || now.atMs - before.atMs > KEPT_MS / 2) return []
   const found = pausesIn(now.controls)
   const isShown = ({ job, from }: Pause): boolean =>
@@ -35,6 +36,11 @@ export function withPauseRestored(controls: Controls, pause: Pause): Controls {
   const { entries } = controls
   const at = entries.findIndex(isLater)
   return { ...controls, entries: entries.toSpliced(at === -1 ? entries.length : at, 0, pause) }
+}
+
+/** The marks of forgotten jobs never expire, but they have a limit that leaves room for the rest. */
+function bytesWithoutMarks({ controls, bytes }: Sighting): number {
+  return bytes - latestMarks(controls.entries).bytes
 }
 
 function resumedAt(controls: Controls, job: string): number {

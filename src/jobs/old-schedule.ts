@@ -73,7 +73,7 @@ export class OldSchedule {
     if (record.tick === null) await this.#awaitFirstTick(o)
     if (this.#seen === undefined) return
     if (this.#clock.wallMs() > (this.#seen.takenOverAt ?? Infinity) + ROLLBACK_MS) return
-    this.#see(await this.#memo.update({ job: record.job, tick }, o.signal))
+    this.#see(await this.#memo.update({ job: record.job, tick }, o))
   }
 
   close(): Promise<void> {

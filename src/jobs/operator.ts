@@ -73,12 +73,12 @@ export class JobOperator {
   forget(job: string): Promise<void> {
     const { name, backend, controls, list } = this.#parts
     return this.#withinLimit(job, async (signal) => {
-      // The mark comes last, because it tells a replica that still has the job to list it again.
+      // The mark comes last, because a replica that finds it may list the job again.
       await list.remove(job, signal)
       try {
         const record = await readStoredJob(backend, jobElection(name, job), signal)
         if (record !== undefined)
-          await controls.update((all) => withForgetting(all, record, this.#nowMs), signal)
+          await controls.update((all) => withForgetting(all, record, this.#nowMs), { signal })
       } catch (error) {
         // A role may omit the controls, or the record of a retired job.
         if (!isRefusal(error) && !controls.isDenied) throw error
@@ -105,7 +105,7 @@ export class JobOperator {
         this.#parts.offers(job) !== undefined ||
         activePause(controlsOf(await readPauses(backend, name, signal), job)) !== undefined
       check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
-      await controls.update(changeFor(record ?? emptyRecord(job)), signal)
+      await controls.update(changeFor(record ?? emptyRecord(job)), { signal })
     })
   }
 

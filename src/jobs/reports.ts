@@ -47,7 +47,7 @@ export class JobReports {
     if (tick === undefined) return
     const lastTick = ticks.at(-1)!
     const during = tick === lastTick ? `tick ${timeOf(tick)}` : `ticks ${timeOf(tick)} to ${timeOf(lastTick)}`
-    const obstacle = reason === 'late' || reason === 'superseded' ? this.#obstacleIn(record) : ''
+    const obstacle = reason === 'late' || reason === 'superseded' ? this.#obstacleIn(record, tick) : ''
     const message = `job '${job}' was missed: ${MISS_REASONS[reason]}${obstacle}`
     this.#env.report({
       during,
@@ -112,11 +112,13 @@ export class JobReports {
     logSafely(this.#logger, this.#env, message)
   }
 
-  #obstacleIn(record: StoredJob): string {
+  /** A run that fell due after the missed tick is not the reason, and may be perfectly healthy. */
+  #obstacleIn(record: StoredJob, missedTick: number): string {
     const kind = openKind(record)
     if (kind === undefined) return ''
     const { tick, replica } = runIn(record, kind)
-    return `, because the run of ${timeOf(tick ?? 0)} is still going on '${replica}'. ${this.#cancelAdvice}`
+    if (tick === null || tick > missedTick) return ''
+    return `, because the run of ${timeOf(tick)} is still going on '${replica}'. ${this.#cancelAdvice}`
   }
 
   get #cancelAdvice(): string {

@@ -18,6 +18,8 @@ export interface RunRequest extends RunId {
 export interface RunnerHost {
   facts(): Facts
   note(change: (pending: Pending) => Pending): void
+  /** Called after each write of the record. */
+  written(): void
 }
 
 /** Makes the attempts of one job on this replica, and writes its record. All of that needs the job's election. */
@@ -72,6 +74,7 @@ export class Runner {
     const { timetable } = this.#host.facts()
     await stored.write(timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
     retryRule.succeeded()
+    this.#host.written()
     if (missed > 0) reports.countMissed(missed)
     reports.seen(record)
   }
@@ -120,7 +123,11 @@ export class Runner {
     )
     this.#host.note((pending) => withFalseStart(pending, request, token))
     await this.write(started, leadership)
-    if (kind === 'trigger') await controls.update((all) => withTriggerTaken(all, tick), leadership.signal)
+    if (kind === 'trigger')
+      await controls.update((all) => withTriggerTaken(all, tick), {
+        signal: leadership.signal,
+        isUrgent: true,
+      })
     return started
   }
 

@@ -34,6 +34,18 @@ export function giveUp(draft: Draft, given: GivenUpTick): Draft {
   return { ...draft, pending: { ...pending, givenUp: [...pending.givenUp, kept].slice(-KEPT_MAX) } }
 }
 
+/** A replica that closes cannot wait for the second read, so it judges by the first. Nobody else may know of these ticks. */
+export function withVerdictsNow(facts: Facts): Draft {
+  const { pending } = facts
+  return pending.givenUp
+    .filter(({ verdictAtMs }) => verdictAtMs !== undefined)
+    .reduce<Draft>((draft, { tick, reason }) => skip(draft, tick, reason), {
+      ...facts,
+      pending: { ...pending, givenUp: [] },
+      reports: [],
+    })
+}
+
 /** Counts `tick` as paused or missed, but only if the record shows that nobody has begun it. */
 export function skip(draft: Draft, tick: number, reason: MissReason): Draft {
   const { record, pending, timetable, nowMs } = draft

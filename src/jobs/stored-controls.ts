@@ -8,7 +8,7 @@ import { lostPauses, withPauseRestored, type Sighting } from './lost-pauses.ts'
 import { CLOSE_MS, type MemoBackend } from './memos.ts'
 import { controlsElection, jobCommand } from './names.ts'
 import { pollControls } from './poll-controls.ts'
-import { SharedMemo } from './shared-memo.ts'
+import { SharedMemo, type UpdateOptions } from './shared-memo.ts'
 
 type Change = (controls: Controls) => Controls
 
@@ -114,14 +114,14 @@ export class StoredControls {
   }
 
   /** Resolves when the change is stored, and this replica's copy shows it. */
-  async update(change: Change, signal?: AbortSignal): Promise<void> {
+  async update(change: Change, options?: UpdateOptions): Promise<void> {
     this.#closed.signal.throwIfAborted()
     this.#memo ??= new SharedMemo(this.#backend, this.#host.lock(this.#election), (text, changes) => {
       this.#see(text)
       const changed = changes.reduce((controls, each) => each(controls), this.#seen.controls)
       return controlsText(changed, this.#backend.env.clock.wallMs())
     })
-    const updating = this.#memo.update(change, signal)
+    const updating = this.#memo.update(change, options)
     this.#updates.add(updating)
     this.#see(await updating.finally(() => this.#updates.delete(updating)))
   }

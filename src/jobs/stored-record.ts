@@ -1,6 +1,14 @@
 import { MandateError } from '../errors.ts'
 import { writeMemo, type MemoBackend } from './memos.ts'
-import { emptyRecord, isAfter, parseRecord, runIn, type StoredJob, type StoredRun } from './stored-job.ts'
+import {
+  emptyRecord,
+  isAfter,
+  isGuess,
+  parseRecord,
+  runIn,
+  type StoredJob,
+  type StoredRun,
+} from './stored-job.ts'
 
 /** One job's record in the store, and the newest version of it that this process has seen. */
 export class StoredRecord {
@@ -11,8 +19,9 @@ export class StoredRecord {
   #text: string | null = null
   /** Counts the calls of `open()` and `write()` that have completed. */
   #version = 0
-  #wasStored = false
-  #isMissing = false
+  /** The newest version that the store has had. `#newest` may also include the ticks of a `createSchedule`. */
+  #stored: StoredJob | undefined
+  #isLost = false
 
   constructor(backend: MemoBackend, election: string, job: string) {
     this.#backend = backend
@@ -30,9 +39,9 @@ export class StoredRecord {
     return this.#text === null
   }
 
-  /** Whether the store has had the record, and the latest read found none. */
+  /** Whether the store has had the record, and the latest read found none, or an older version. */
   get isLost(): boolean {
-    return this.#wasStored && this.#isMissing
+    return this.#isLost
   }
 
   remember(record: StoredJob | undefined): StoredJob {
@@ -45,18 +54,16 @@ export class StoredRecord {
     const text = await this.#backend.memo.read(this.#election, { signal })
     // A slow answer must not undo what this process has read or written under the election meanwhile.
     if (version !== this.#version) return this.#newest
-    this.#noteStored(text)
-    return this.remember(parseRecord(text))
+    return this.#found(parseRecord(text))
   }
 
   /** Reads the record in order to change it. Call it after winning the election. */
   async open(signal: AbortSignal): Promise<StoredJob> {
     this.#text = await this.#backend.memo.read(this.#election, { signal })
     this.#version++
-    this.#noteStored(this.#text)
     const record = parseRecord(this.#text)
     if (record === undefined && this.#text !== null) this.#reportDamage()
-    return this.remember(record)
+    return this.#found(record)
   }
 
   async write(record: StoredJob, token: bigint, signal: AbortSignal): Promise<void> {
@@ -65,13 +72,14 @@ export class StoredRecord {
       await writeMemo(this.#backend, this.#election, { from: this.#text, to, token }, signal)
     this.#text = to
     this.#version++
-    this.#noteStored(to)
-    this.remember(record)
+    this.#stored = undefined
+    this.#found(record)
   }
 
-  #noteStored(text: string | null): void {
-    this.#isMissing = text === null
-    this.#wasStored ||= text !== null
+  #found(record: StoredJob | undefined): StoredJob {
+    this.#isLost = this.#stored !== undefined && (record === undefined || isNewer(this.#stored, record))
+    if (!this.#isLost) this.#stored = record
+    return this.remember(record)
   }
 
   #reportDamage(): void {
@@ -93,5 +101,10 @@ function isNewer(a: StoredJob, b: StoredJob): boolean {
 function isNewerRun(a: StoredRun, b: StoredRun): boolean {
   if (a.tick !== b.tick) return a.tick !== null && isAfter(a.tick, b)
   if (a.attempt !== b.attempt) return a.attempt > b.attempt
-  return a.outcome !== 'running' && b.outcome === 'running'
+  return progressOf(a) > progressOf(b)
+}
+
+/** A replica that restores an open run can only guess its end, and the true one has to replace that. */
+function progressOf(run: StoredRun): number {
+  return run.outcome === 'running' ? 0 : isGuess(run) ? 1 : 2
 }

@@ -36,7 +36,8 @@ interface Occupant {
 export class Waves {
   readonly #env: BackendEnv
   readonly #closed: AbortSignal
-  #waiting: Waiter[] = []
+  /** The second queue has the jobs that can wait, and is served only when the first is empty. */
+  #queues: Waiter[][] = [[], []]
   readonly #occupants = new Set<Occupant>()
   /** How many jobs the present burst has had. */
   #due = 0
@@ -48,9 +49,10 @@ export class Waves {
   }
 
   /** The first job of a burst does not wait, and the others for at most about `withinMs`. */
-  enter(withinMs: number): Promise<Place> {
+  enter(withinMs: number, { canWait }: { readonly canWait: boolean }): Promise<Place> {
     const untilMs = this.#env.clock.monotonicMs() + withinMs
-    if (this.#due++ > 0) return new Promise((admit) => this.#waiting.push({ untilMs, admit }))
+    if (this.#due++ > 0)
+      return new Promise((admit) => this.#queues[canWait ? 1 : 0]!.push({ untilMs, admit }))
     const place = this.#occupy(false)
     void this.#admitAll()
     return Promise.resolve(place)
@@ -65,19 +67,23 @@ export class Waves {
         if (!occupant.isBidding() || nowMs - occupant.sinceMs >= BID_MAX_MS) this.#occupants.delete(occupant)
       this.#admitUrgent(this.#closed.aborted ? Infinity : nowMs)
       const size = Math.min(Math.ceil(this.#due / WAVES_MIN), WAVE_SIZE_MAX)
-      while (this.#occupants.size < size && this.#waiting.length > 0) this.#admitOne()
-    } while (this.#waiting.length > 0)
+      while (this.#occupants.size < size && this.#queue.length > 0) this.#admitOne()
+    } while (this.#queue.length > 0)
     this.#occupants.clear()
     this.#due = 0
   }
 
+  get #queue(): Waiter[] {
+    return this.#queues.find(({ length }) => length > 0) ?? []
+  }
+
   #admitUrgent(nowMs: number): void {
-    for (const waiter of this.#waiting) if (waiter.untilMs <= nowMs) waiter.admit(this.#occupy(true))
-    this.#waiting = this.#waiting.filter(({ untilMs }) => untilMs > nowMs)
+    for (const waiter of this.#queues.flat()) if (waiter.untilMs <= nowMs) waiter.admit(this.#occupy(true))
+    this.#queues = this.#queues.map((queue) => queue.filter(({ untilMs }) => untilMs > nowMs))
   }
 
   #admitOne(): void {
-    const [waiter] = this.#waiting.splice(Math.floor(this.#env.random.next() * this.#waiting.length), 1)
+    const [waiter] = this.#queue.splice(Math.floor(this.#env.random.next() * this.#queue.length), 1)
     waiter?.admit(this.#occupy(true))
   }
 

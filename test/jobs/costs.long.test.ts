@@ -61,6 +61,27 @@ test.each([3, 10, 40])('one tick on %i replicas takes at most 13 requests for ea
   expect(runs).toHaveLength(1)
 })
 
+test.each([
+  [3, 9],
+  [10, 20],
+])(
+  'a quick job that is due every second takes %i replicas at most %i requests a tick',
+  async (size, most) => {
+    const { runs, requestsIn } = await fleet(size, { expression: '* * * * * *', workMs: 20 })
+    runs.length = 0
+    expect((await requestsIn(30_000)) / 30).toBeLessThanOrEqual(most)
+    expect(runs).toHaveLength(30)
+  },
+)
+
+test('a replica begins its own trigger without yielding the controls to others', async () => {
+  const { clock, within, replicas, runs } = await fleet(1)
+  const askedAtMs = clock.trueMs()
+  await within(1000, replicas[0]!.jobs.trigger('sync'))
+  await clock.advanceAsync(1000)
+  expect(runs[0]!.atMs - askedAtMs).toBeLessThan(50)
+})
+
 test('the requests for a triggered run grow no faster than the replicas', async () => {
   const each: number[] = []
   for (const size of [10, 40]) {

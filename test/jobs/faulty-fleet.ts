@@ -1,7 +1,7 @@
 /**
  * Three replicas run jobs under seeded kills, freezes, deploys, clock skew, store outages and dropped writes. The
  * work sometimes throws or hangs, and an operator triggers, pauses and cancels. Faults come in storms, and the calm after
- * each storm shows whether the jobs have made progress.
+ * each storm shows whether the jobs have made progress. Each storm also has a rolling deploy that retires a job.
  */
 import type { JobRun, Jobs } from '../../src/jobs/index.ts'
 import { between } from '../../src/seams/random.ts'
@@ -35,6 +35,8 @@ class Fleet {
   readonly #progress: ProgressLog
   readonly #replicas: Replica[] = []
   #started = 0
+  /** The job that the latest release has dropped, and that its replicas forget when they start. */
+  #retired: string | undefined
 
   constructor(seed: number, onDatabase: boolean) {
     this.#world = new World({ seed, onDatabase })
@@ -52,9 +54,15 @@ class Fleet {
     for (let cycleMs = START; cycleMs < endMs; cycleMs += CYCLE_MS) {
       await passUntil(world, Math.max(cycleMs, world.clock.wallMs()))
       void this.#triggerAndPause(jobs, cycleMs + CALM_UNTIL_MS)
+      if (cycleMs > START) void this.#retire(`legacy-${cycleMs}`)
       await this.#storm(cycleMs + STORM_MS)
+      await passUntil(world, cycleMs + CALM_UNTIL_MS - 2 * PERIOD_MS)
+      const legacy = `legacy-${cycleMs + CYCLE_MS}`
+      for (const replica of this.#replicas)
+        replica.jobs.every(legacy, PERIOD_MS, () => this.#progress.legacyRuns(legacy))
       await passUntil(world, cycleMs + CALM_UNTIL_MS)
       this.#progress.checkCalm()
+      this.#progress.checkRetired(await world.settle(jobs.metrics(), 500))
     }
     await passUntil(world, Math.max(endMs + HEALING_MS, world.clock.wallMs()))
     const { counts, violations } = this.#log.judge(endMs)
@@ -101,6 +109,26 @@ class Fleet {
         retries: RETRIES,
       })
     this.#replicas[slot] = replica
+    if (this.#retired !== undefined) void this.#forget(replica, this.#retired)
+  }
+
+  /** Each old replica keeps running for a while after its successor has started. */
+  async #retire(job: string): Promise<void> {
+    this.#retired = job
+    for (const slot of [0, 1, 2]) {
+      const old = this.#replicas[slot]!
+      if (old.isDead) continue
+      this.#start(slot)
+      await pause(this.#world.clock, this.#upTo(2 * PERIOD_MS))
+      void old.jobs.close()
+    }
+  }
+
+  async #forget({ jobs, clock }: Replica, job: string): Promise<void> {
+    while (jobs.state.type !== 'closed') {
+      if (await succeeds(jobs.forget(job))) return this.#progress.forgotten(job)
+      await pause(clock, 1000)
+    }
   }
 
   async #rareWork(job: RareJob, replica: Replica, run: JobRun): Promise<void> {

@@ -1,8 +1,9 @@
 import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { createElection } from '../../src/index.ts'
-import { controlsOf, NO_CONTROLS, withPause } from '../../src/jobs/controls.ts'
+import { controlsOf, controlsText, NO_CONTROLS, withPause, type Controls } from '../../src/jobs/controls.ts'
 import { withForgetting } from '../../src/jobs/forgetting.ts'
+import { lostPauses } from '../../src/jobs/lost-pauses.ts'
 import { emptyRecord } from '../../src/jobs/stored-job.ts'
 import { failing, passUntil, recordIn } from './nightly.ts'
 import { MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
@@ -82,18 +83,74 @@ describe('a forgotten job that is scheduled again', () => {
   })
 })
 
-describe('forget()', () => {
-  test('costs a replica that still has the job no tick, and that replica lists it at its next run', async () => {
-    const world = testWorld()
-    for (const id of ['a', 'b']) startSync(world, id, 40_000)
+describe('a job that is forgotten during a rolling deploy', () => {
+  /** Two old replicas still have the job when a new one forgets it. */
+  async function deploying(workMs = 0): Promise<{ world: World; old: Replica[] }> {
+    const world = testWorld({ leaseMs: MINUTE_MS })
+    const old = ['a', 'b'].map((id) => startSync(world, id, workMs))
     await passUntil(world, at(1.5))
-    await world.settle(world.start('operator').jobs.forget('sync'))
-    await passUntil(world, at(1.9))
-    expect(isListed(world)).toBe(false)
-    await passUntil(world, at(2.1))
-    expect([minutesRun(world), isListed(world), world.failures]).toEqual([[1, 2], true, []])
+    await world.settle(world.start('new').jobs.forget('sync'))
+    return { world, old }
+  }
+
+  test.each([0, 40_000])('loses no tick of %i ms, and is listed again only after an hour', async (workMs) => {
+    const { world } = await deploying(workMs)
+    await passUntil(world, at(61.4))
+    expect([world.runs.length, isListed(world)]).toEqual([61, false])
+    await passUntil(world, at(62.1))
+    expect([world.runs.length, isListed(world), world.failures]).toEqual([62, true, []])
+    expect(world.store.memo('jobs.jobs.controls')).not.toContain('forget')
   })
 
+  test('is listed after that hour even if an earlier release has erased its mark', async () => {
+    const { world } = await deploying()
+    await passUntil(world, at(3.5))
+    world.space.arbiter.memos.delete('jobs.jobs.controls')
+    await passUntil(world, at(62.1))
+    expect(isListed(world)).toBe(true)
+  })
+
+  test.each(['close', 'kill'] as const)(
+    'starts with its next tick if it returns after a %s in its last run',
+    async (end) => {
+      const { world, old } = await deploying(20_000)
+      await passUntil(world, at(3.1))
+      for (const replica of old) void (end === 'kill' ? replica.kill() : replica.jobs.close())
+      await passUntil(world, at(9.5))
+      expect(isListed(world)).toBe(false)
+      startSync(world, 'rollback')
+      await passUntil(world, at(10.5))
+      expect([minutesRun(world), isListed(world), world.reported('JOB_MISSED')]).toEqual([
+        [1, 2, 3, 10],
+        true,
+        [],
+      ])
+    },
+  )
+
+  test.each([
+    ['registers it', (world: World) => void startSync(world, 'c')],
+    ['calls run()', (world: World, a: Replica) => void a.jobs.run('sync', world.clock.wallMs(), a.work())],
+  ])('is listed at once by a replica that %s', async (_, act) => {
+    const { world, old } = await deploying()
+    await passUntil(world, at(2.5))
+    act(world, old[0]!)
+    await world.pass(1000)
+    expect(isListed(world)).toBe(true)
+    expect(world.store.memo('jobs.jobs.controls')).not.toContain('forget')
+  })
+
+  test('stays unlisted if the replica that has it forgets it itself', async () => {
+    const world = testWorld()
+    const a = startSync(world, 'a')
+    await passUntil(world, at(1.5))
+    await world.settle(a.jobs.forget('sync'))
+    await passUntil(world, at(3.5))
+    expect([minutesRun(world), isListed(world)]).toEqual([[1, 2, 3], false])
+  })
+})
+
+describe('forget()', () => {
   test('does not drop the tick that waits on a replica which still has the job', async () => {
     const world = testWorld()
     startSync(world, 'a', 90_000)
@@ -140,5 +197,18 @@ describe('forget()', () => {
     )
     const typesOf = (job: string) => controlsOf(controls, job).map(({ type }) => type)
     expect(['0', '1', '200'].map(typesOf)).toEqual([['pause'], ['forget'], ['forget']])
+  })
+
+  test('keeps at most 30 kB of marks, which do not stop a lost pause from being restored', () => {
+    const jobs = Array.from({ length: 200 }, (_, index) => `${index}`.padStart(200, 'x'))
+    const marks = jobs.reduce((all, job) => withForgetting(all, emptyRecord(job), START), NO_CONTROLS)
+    const sighting = (controls: Controls) => ({
+      controls,
+      bytes: controlsText(controls, START).length,
+      atMs: START,
+    })
+    expect(sighting(marks).bytes).toBeCloseTo(30_000, -3)
+    expect(marks.entries.at(-1)).toMatchObject({ job: jobs.at(-1) })
+    expect(lostPauses(sighting(withPause(marks, 'sync', START)), sighting(marks))).toHaveLength(1)
   })
 })

@@ -34,9 +34,10 @@ export class ProgressLog {
   readonly pauses = new Map<RareJob, Pause>()
   readonly violations: string[] = []
   /** How often the rules had something to check. */
-  readonly counts = { outcomesChecked: 0, rareRetries: 0 }
+  readonly counts = { outcomesChecked: 0, rareRetries: 0, runsAfterForget: 0 }
   readonly #world: World
   readonly #latest = new Map<RareJob, Attempt>()
+  readonly #forgotten = new Set<string>()
 
   constructor(world: World) {
     this.#world = world
@@ -61,6 +62,21 @@ export class ProgressLog {
 
   end(attempt: Attempt, outcome: 'succeeded' | 'failed'): void {
     attempt.end = { outcome, atMs: this.#world.clock.wallMs(), wasValid: attempt.run.isValid() }
+  }
+
+  forgotten(job: string): void {
+    this.#forgotten.add(job)
+  }
+
+  legacyRuns(job: string): void {
+    if (this.#forgotten.has(job)) this.counts.runsAfterForget++
+  }
+
+  /** Call it minutes after the last old replica has stopped. */
+  checkRetired(metrics: string): void {
+    for (const job of this.#forgotten)
+      if (metrics.includes(`job_name="${job}",state="overdue"} 1`))
+        this.violations.push(`${job} was retired, but is overdue`)
   }
 
   /** Call it long after the last fault has ended. */

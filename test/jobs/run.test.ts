@@ -53,6 +53,41 @@ describe('a tick', () => {
     expect(await world.settle(a.jobs.last('report'))).toMatchObject({ counts: { succeeded: 2, missed: 1 } })
   })
 
+  test('is reported by a short program that closes as soon as run() has given up', async () => {
+    const world = testWorld()
+    const [a, b] = [world.start('a'), world.start('b', { catchUpMs: 1000 })]
+    void a.jobs.run('report', 1, a.work(MINUTE_MS))
+    await world.pass(1000)
+    await world.settle(b.jobs.run('report', 2, b.work()), 1000)
+    await world.settle(b.jobs.close())
+    expect(world.reported('JOB_MISSED')).toMatchObject([{ tick: 2, reason: 'late' }])
+    expect(String(world.failures)).toContain("is still going on 'a'. If it hangs")
+    await world.pass(MINUTE_MS)
+  })
+
+  test('is not reported by close() if no read has shown that it did not begin', async () => {
+    const world = testWorld()
+    const a = world.start('a', { catchUpMs: 1000 })
+    await world.settle(a.jobs.run('report', 1, a.work()))
+    world.space.disconnect(a.backend)
+    await expect(world.settle(a.jobs.run('report', 2, a.work()), 10_000)).rejects.toMatchObject({
+      code: 'BACKEND_UNAVAILABLE',
+    })
+    await world.settle(a.jobs.close(), MINUTE_MS)
+    expect(world.reported('JOB_MISSED')).toEqual([])
+  })
+
+  test('is not blamed on the run of a later tick', async () => {
+    const world = testWorld()
+    const [a, b] = [world.start('a'), world.start('b')]
+    void a.jobs.run('report', 2, a.work(MINUTE_MS))
+    await world.pass(1000)
+    await world.settle(b.jobs.run('report', 1, b.work()), 15_000)
+    expect(world.reported('JOB_MISSED')).toMatchObject([{ tick: 1, reason: 'superseded' }])
+    expect(String(world.failures)).not.toMatch(/still going|cancel/)
+    await world.pass(MINUTE_MS)
+  })
+
   test('is reported if a wrong clock has recorded one in the future', async () => {
     const world = testWorld()
     const [wrong, right] = [world.start('wrong'), world.start('right')]

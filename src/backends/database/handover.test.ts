@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
-import { TAKES_TURNS } from '../../election/campaign.ts'
+import { HINTS } from '../../election/campaign.ts'
 
 /** `a` leads, and `b` and `c` are waiting. Of the two, `b` hears of each change first. */
 async function twoStandbys(kind: ServerKind = {}) {
@@ -66,6 +66,7 @@ describe('a leader that resigns and campaigns again', () => {
     readonly hasNotices?: boolean
     readonly isAsked?: boolean
     readonly isJob?: boolean
+    readonly isUrgent?: boolean
     readonly isAlone?: boolean
   }
 
@@ -78,12 +79,13 @@ describe('a leader that resigns and campaigns again', () => {
     [1000, 'standbys poll, but it has led no longer than that', { ledMs: 1000 }],
     [3100, 'an operator has asked, however briefly it has led', { ledMs: 1000, isAsked: true }],
     [100, 'it does not matter who leads, as with a job', { ledMs: 5000, isJob: true }],
+    [30, 'other work waits for it', { ledMs: 5000, isUrgent: true }],
   ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
-    const { ledMs, hasNotices = false, isAsked = false, isJob = false, isAlone = false } = term
+    const { ledMs, hasNotices = false, isAsked = false, isJob = false, isAlone = false, isUrgent } = term
     const { clock, start, within } = scene({ hasNotices })
     const [a, b] = [start('a', 30_000), start('b', 30_000)]
     const election = a.election('job')
-    const options = { [TAKES_TURNS]: !isJob, onHandoverRequest: () => undefined }
+    const options = { [HINTS]: { takesTurns: !isJob, isUrgent }, onHandoverRequest: () => undefined }
     const leadership = await within(50, election.campaign(options))
     const { token } = leadership
     if (!isAlone) void b.election('job').campaign()

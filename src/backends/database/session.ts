@@ -105,6 +105,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const { clock } = this.#host.env
     const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#host, this, claim)
     this.#campaigns.set(claim.election, campaign)
+    if (claim.isUrgent === true) this.#yields.delete(claim.election)
     const { atMs = -Infinity, forPollsMs = 0 } = this.#yields.get(claim.election) ?? {}
     const yieldMs = atMs + YIELD_MS - clock.monotonicMs()
     if (yieldMs > 0) await pause(clock, yieldMs, claim.signal)
