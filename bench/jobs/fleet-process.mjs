@@ -4,22 +4,30 @@ import { sleep } from '../harness/figures.mjs'
 import { serveTasks } from '../harness/processes.mjs'
 import { stores } from '../servers/stores.mjs'
 
-/** So long that renewals and polls hardly add to the count. */
-const LEASE_MS = 3_600_000
 const WORK_MS = 500
+const QUICK_WORK_MS = 20
 
-const { store, url } = JSON.parse(process.argv[2])
+const { store, url, leaseMs } = JSON.parse(process.argv[2])
 const { [store]: open } = await import(`mandate/${store}`)
 const fleet = []
+let quickRuns = 0
 
 serveTasks({
   async grow({ replicas }) {
     while (fleet.length < replicas) {
-      const backend = open({ ...stores[store].options(url), leaseMs: LEASE_MS, logger: false })
+      const backend = open({ ...stores[store].options(url), leaseMs, logger: false })
       const candidate = { id: `replica-${fleet.length}` }
       fleet.push(createJobs({ name: 'jobs', backend, candidate, logger: false }))
     }
   },
+  async runEverySecond() {
+    const work = () => {
+      quickRuns++
+      return sleep(QUICK_WORK_MS)
+    }
+    for (const jobs of fleet) jobs.every('sync', 1000, work)
+  },
+  quickRuns: async () => quickRuns,
   async tick() {
     const tick = Date.now()
     let runs = 0

@@ -7,6 +7,10 @@ import { attempt, progress } from '../harness/section.mjs'
 import { stores, withServer } from '../servers/stores.mjs'
 
 const SIZES = { postgres: [3, 10, 30, 100], kubernetes: [3, 10, 30] }
+const FREQUENT_SIZES = [3, 10]
+/** So long that renewals and polls hardly add to the count of a single tick. */
+const LONG_LEASE_MS = 3_600_000
+const FLEET = new URL('fleet-process.mjs', import.meta.url)
 /** The replicas have settled when the store has received nothing for this long. */
 const QUIET_MS = 1000
 const PATIENCE_MS = 60_000
@@ -19,6 +23,12 @@ export async function measureFleetSizes({ quick, stores: chosen }) {
       withServer(store, async (server) => rows.push(...(await grow(store, server, sizes)))),
     )
   }
+  for (const replicas of chosen.includes('postgres') ? FREQUENT_SIZES : [])
+    await attempt('a job every second', () =>
+      withServer('postgres', async (server) =>
+        rows.push(await everySecond(server, replicas, quick ? 10 : 60)),
+      ),
+    )
   return rows.length === 0 ? [] : [table(rows)]
 }
 
@@ -26,7 +36,7 @@ export async function measureFleetSizes({ quick, stores: chosen }) {
 async function grow(store, server, sizes) {
   const { url, count } = await counted(server)
   const settled = () => until(() => countIfQuiet(count), 'the replicas to settle', PATIENCE_MS)
-  const { ask, kill } = await startWorker(new URL('fleet-process.mjs', import.meta.url), { store, url })
+  const { ask, kill } = await startWorker(FLEET, { store, url, leaseMs: LONG_LEASE_MS })
   const rows = []
   try {
     for (const replicas of sizes) {
@@ -36,17 +46,39 @@ async function grow(store, server, sizes) {
       await ask('tick')
       const before = await settled()
       await ask('tick')
-      const requests = (await settled()) - before
-      rows.push({
-        store: stores[store].title,
-        replicas,
-        'requests for one tick': integer(requests),
-        'per replica': round(requests / replicas),
-      })
+      rows.push(rowOf(stores[store].title, replicas, (await settled()) - before))
     }
     return rows
   } finally {
     await kill()
+  }
+}
+
+/** The average tick of a quick job. It has the default lease, so its count includes renewals and polls. */
+async function everySecond(server, replicas, seconds) {
+  progress(`a job every second on ${replicas} replicas`)
+  const { url, count } = await counted(server)
+  const { ask, kill } = await startWorker(FLEET, { store: 'postgres', url })
+  try {
+    await ask('grow', { replicas })
+    await ask('runEverySecond')
+    // Counting begins and ends between two ticks, after the first few, for which all replicas compete.
+    await sleep(5500 - (Date.now() % 1000))
+    const [requests, runs] = [count(), await ask('quickRuns')]
+    await sleep(seconds * 1000)
+    const perTick = (count() - requests) / ((await ask('quickRuns')) - runs)
+    return rowOf(`${stores.postgres.title}, every second`, replicas, perTick)
+  } finally {
+    await kill()
+  }
+}
+
+function rowOf(store, replicas, requests) {
+  return {
+    store,
+    replicas,
+    'requests for one tick': integer(requests),
+    'per replica': round(requests / replicas),
   }
 }
 
