@@ -32,7 +32,7 @@ function pool(): Pool {
 
 const orms = {
   Drizzle(): Orm {
-    const db = drizzle(pool())
+    const db = drizzle({ client: pool() })
     return {
       execute: (statement) => db.execute(statement),
       transaction: (work) => db.transaction((tx) => work((statement) => tx.execute(statement))),
