@@ -13,6 +13,8 @@ export default {
     'playground/{main,dashboard}.tsx',
     'test/chaos/main.ts',
     'scripts/matrix/other-runtime.mjs',
+    'scripts/newest.mjs',
+    'scripts/newest/checks.mjs',
   ],
   project: [
     '{src,simulator}/**/*.ts',
@@ -36,6 +38,7 @@ export default {
     'mount',
     'umount',
   ],
-  ignore: ['**/*.generated.ts'],
+  // The programs of the step `newest` import packages that only that step installs.
+  ignore: ['**/*.generated.ts', 'scripts/newest/programs/*'],
   ignoreExportsUsedInFile: true,
 }

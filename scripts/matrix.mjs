@@ -1,25 +1,12 @@
 // `npm run matrix`: installs the packed package outside of the checkout and runs its main job (matrix/job.ts) wherever users
 // do: package managers, TypeScript's module settings, Jest, bundlers, versions of Node.js, Bun and Deno. Needs the npm registry.
 // `-- install nodenext yarn` runs only the steps with one of these words in their names.
-import { execFile } from 'node:child_process'
-import {
-  copyFileSync,
-  cpSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { freePorts } from '../dist/src/cli/commands/demo/free-ports.js'
 import { entries } from './entries.mjs'
+import { checkInOrder, finish, folder, node, npmInstall, pack, project, root, run } from './matrix/runner.mjs'
 
-const root = resolve(fileURLToPath(import.meta.url), '../..')
-const folder = mkdtempSync(join(tmpdir(), 'mandate-matrix-'))
 const TOOLS = [
   ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
   ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1', 'rollup@4', '@rollup/plugin-node-resolve@16'],
@@ -27,29 +14,9 @@ const TOOLS = [
 /** The list includes early releases, because their libuv behaves differently. */
 const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
 
-function run(cwd, file, args, env = {}) {
-  const options = { cwd, timeout: 900_000, maxBuffer: 2 ** 26, env: { ...process.env, ...env } }
-  return new Promise((done, fail) => {
-    const { stdin } = execFile(file, args, options, (error, stdout, stderr) => {
-      if (error === null) done(stdout.trim())
-      else fail(new Error(`${file} ${args.join(' ')}: ${error.signal ?? error.code}\n${stdout}${stderr}`))
-    })
-    stdin.end()
-  })
-}
-const node = (cwd, ...args) => run(cwd, process.execPath, args)
-
 async function withPeers(cwd, args, program = process.execPath, env = {}) {
   const [a, b, c] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`)
   return run(cwd, program, args, { ...env, PEERS: JSON.stringify({ a, b, c }) })
-}
-
-/** A folder with a package.json of this module type. */
-function project(name, type = 'module', settings = {}) {
-  const path = join(folder, name)
-  mkdirSync(path, { recursive: true })
-  writeFileSync(join(path, 'package.json'), JSON.stringify({ private: true, type, ...settings }))
-  return path
 }
 
 const app = project('app')
@@ -59,12 +26,8 @@ const COMMONJS_JOB = join(app, 'nodenext-commonjs/out/job.js')
 let tarball = ''
 
 async function install() {
-  await run(root, 'npm', ['pack', '--ignore-scripts', '--pack-destination', folder])
-  tarball = join(
-    folder,
-    readdirSync(folder).find((name) => name.endsWith('.tgz')),
-  )
-  await run(app, 'npm', ['install', '--no-audit', '--no-fund', tarball, ...TOOLS])
+  tarball = await pack()
+  await npmInstall(app, tarball, ...TOOLS)
 }
 
 /** Each with its module type. Without `moduleResolution`, `commonjs` looks for types as TypeScript did before `exports`. */
@@ -154,7 +117,7 @@ async function installNodes() {
   const packages = NODE_VERSIONS.map(
     (version) => `node${version}@npm:node-${process.platform}-${process.arch}@${version}`,
   )
-  await run(project('nodes'), 'npm', ['install', '--no-audit', '--no-fund', '--no-bin-links', ...packages])
+  await npmInstall(project('nodes'), '--no-bin-links', ...packages)
 }
 
 async function onNode(version) {
@@ -170,7 +133,7 @@ const OTHER_RUNTIMES = [
 
 async function onOtherRuntime({ wanted, command, flags }) {
   const home = project(command)
-  await run(home, 'npm', ['install', '--no-audit', '--no-fund', wanted])
+  await npmInstall(home, wanted)
   const env = { DENO_DIR: join(home, 'cache'), DENO_NO_UPDATE_CHECK: '1', DO_NOT_TRACK: '1' }
   const start = (...args) =>
     withPeers(app, [...flags, ...args], join(home, 'node_modules/.bin', command), env)
@@ -207,7 +170,7 @@ async function withManager(name, add, source) {
 }
 
 const MANAGERS = {
-  npm: (path, source) => run(path, 'npm', ['install', '--no-audit', '--no-fund', source]),
+  npm: npmInstall,
   pnpm: (path, source) => node(path, tool('pnpm/bin/pnpm.mjs'), 'add', source),
   // A cache of its own: yarn 1 cannot update the clone in its cache when a branch was rebased.
   yarn: (path, source) =>
@@ -278,26 +241,6 @@ const managerSteps = ['git', 'tarball'].flatMap((source) =>
   })),
 )
 
-const words = process.argv.slice(2)
-const failed = []
-
-async function checkInOrder(steps) {
-  for (const { name, check } of steps) {
-    if (words.length > 0 && !words.some((word) => name.includes(word))) continue
-    const startedAt = performance.now()
-    let problem = ''
-    try {
-      await check()
-    } catch (error) {
-      problem = error instanceof Error ? error.message : String(error)
-      failed.push(name)
-    }
-    const seconds = ((performance.now() - startedAt) / 1000).toFixed(1)
-    console.log(`${problem === '' ? 'ok  ' : 'FAIL'} ${seconds.padStart(5)} s  ${name}`)
-    if (problem !== '') console.log(problem.trimEnd().replaceAll(/^/gm, '     '))
-  }
-}
-
 // The steps often wait for downloads, so it takes three or four at a time to keep two cores busy.
 await Promise.all([
   checkInOrder(firstSteps),
@@ -306,6 +249,4 @@ await Promise.all([
 ])
 const stepsLeft = [...managerSteps, ...runtimeSteps].values()
 await Promise.all(Array.from({ length: 4 }, () => checkInOrder(stepsLeft)))
-rmSync(folder, { recursive: true, force: true })
-console.log(failed.length === 0 ? 'matrix: all passed' : `matrix: failed: ${failed.join('; ')}`)
-process.exitCode = failed.length === 0 ? 0 : 1
+finish('matrix')

@@ -33,7 +33,8 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [slow, incidents, mutants, chaos, client-go, postgres18, redis8, valkey9, mysql8.4, mysql9]
+        step:
+          [slow, incidents, mutants, chaos, client-go, newest, postgres18, redis8, valkey9, mysql8.4, mysql9]
     steps:
       - uses: actions/checkout@v5
       - if: matrix.step == 'client-go'

@@ -158,6 +158,12 @@ export const nightlySteps = [
   },
   { name: 'matrix', commands: [node('scripts/matrix.mjs')] },
   {
+    name: 'newest',
+    commands: [node('scripts/newest.mjs')],
+    servers: ['kubernetes', 'mariadb', 'mongodb', 'postgres', 'redis'],
+    packages: ['openssl', 'postgresql'],
+  },
+  {
     name: 'client-go',
     tests: () => [...longTests((path) => serverOf(path) === 'client-go')(), ...testsThatNeed('client-go')()],
     servers: ['kubernetes', 'client-go'],
