@@ -98,7 +98,10 @@ class Fleet {
     this.#world.store.faults.delayReplies(replica.backend, this.#upTo(30))
     const memo = replica.backend.memo!
     const { write } = memo
-    memo.write = async (...request) => (this.#upTo(1) < 0.03 ? undefined : write(...request))
+    memo.write = async (name, change, o) => {
+      if (name === 'jobs.job.cancelled') this.#log.recorded(change.to)
+      return this.#upTo(1) < 0.03 ? undefined : write(name, change, o)
+    }
     for (const [job, options] of Object.entries(JOBS)) {
       const work = (run: JobRun) => this.#work(job as JobName, replica, run)
       if (job === 'interval') replica.jobs.every(job, PERIOD_MS, work, options)

@@ -1,6 +1,7 @@
 /** What happened to the jobs of `faulty-fleet.ts`, and the rules of safety that it has to satisfy. */
 import { isMandateError } from '../../src/errors.ts'
 import type { CronOptions, JobRun } from '../../src/jobs/index.ts'
+import { parseRecord } from '../../src/jobs/stored-job.ts'
 import { START, type Replica, type World } from './replicas.ts'
 
 export const PERIOD_MS = 10_000
@@ -44,6 +45,7 @@ export class FleetLog {
   /** By job and tick. */
   readonly #attempts = new Map<string, Attempt[]>()
   readonly #triggered = new Set<string>()
+  readonly #cancelled = new Set<string>()
   readonly #latest = new Map<JobName, Attempt>()
   readonly #violations: string[] = []
 
@@ -74,6 +76,12 @@ export class FleetLog {
     this.#latest.set(job, attempt)
     if (isTriggered) this.#triggered.add(`${job} ${+run.tick}`)
     return attempt
+  }
+
+  /** A run that is cancelled while its start is being written fails without a call of its work. */
+  recorded(text: string | null): void {
+    const { job, tick, error } = parseRecord(text)!
+    if (error === 'the run was cancelled by an operator') this.#cancelled.add(`${job} ${tick}`)
   }
 
   judge(endMs: number): Verdict {
@@ -121,6 +129,7 @@ export class FleetLog {
       if (attempts?.some(({ hasSettled, run }) => hasSettled || wasStopped(run)) === true) return 'ran'
       if (interrupted.has(key)) return 'interrupted'
       if (attempts !== undefined) return undefined
+      if (this.#cancelled.has(key)) return 'ran'
       if (missed.has(key)) return 'missed'
       return job === 'paused' && this.#mayHaveBeenPaused(tick) ? 'paused' : undefined
     }
