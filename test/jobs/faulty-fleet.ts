@@ -35,8 +35,6 @@ class Fleet {
   readonly #progress: ProgressLog
   readonly #replicas: Replica[] = []
   #started = 0
-  /** The job that the latest release has dropped, and that its replicas forget when they start. */
-  #retired: string | undefined
 
   constructor(seed: number, onDatabase: boolean) {
     this.#world = new World({ seed, onDatabase })
@@ -112,16 +110,15 @@ class Fleet {
         retries: RETRIES,
       })
     this.#replicas[slot] = replica
-    if (this.#retired !== undefined) void this.#forget(replica, this.#retired)
   }
 
-  /** Each old replica keeps running for a while after its successor has started. */
+  /** Each old replica outlives its successor's `forget()`. Later restarts do not repeat that, which would hide a relapse. */
   async #retire(job: string): Promise<void> {
-    this.#retired = job
     for (const slot of [0, 1, 2]) {
       const old = this.#replicas[slot]!
       if (old.isDead) continue
       this.#start(slot)
+      void this.#forget(this.#replicas[slot]!, job)
       await pause(this.#world.clock, this.#upTo(2 * PERIOD_MS))
       void old.jobs.close()
     }
