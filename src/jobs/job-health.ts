@@ -10,9 +10,9 @@ const GRACE_MS = 120_000
 /** Without `timeoutMs`, a run may take this many times as long as the longest success in its history. */
 const SLOWDOWN_MAX = 4
 /** A run that keeps no tick waiting gets at least this long, because quick jobs vary the most. */
-const PATIENCE_MS = 15 * 60_000
+const HUNG_AFTER_MS = 15 * 60_000
 /** The same for a job without a recent success to compare with. */
-const FIRST_PATIENCE_MS = 4 * 3_600_000
+const FIRST_HUNG_AFTER_MS = 4 * 3_600_000
 
 export interface JobHealth extends Health {
   /**
@@ -61,8 +61,8 @@ function whyHung(record: ListedJob, nowMs: number): string | undefined {
   // The first run of `every()` begins at once, which may be just before the next tick.
   const delayMs = record.previousTick === null && !record.triggered ? startedAt - (tick ?? startedAt) : 0
   const keepsTickWaiting = record.pausedAt === null && isPast(nextTick, nowMs - delayMs)
-  const patienceMs = durationsMs.length > 0 ? PATIENCE_MS : FIRST_PATIENCE_MS
-  if (runningMs <= Math.max(SLOWDOWN_MAX * longestMs, keepsTickWaiting ? GRACE_MS : patienceMs))
+  const hungAfterMs = durationsMs.length > 0 ? HUNG_AFTER_MS : FIRST_HUNG_AFTER_MS
+  if (runningMs <= Math.max(SLOWDOWN_MAX * longestMs, keepsTickWaiting ? GRACE_MS : hungAfterMs))
     return undefined
   if (durationsMs.length > 0)
     return `${running}, but its recent runs took at most ${roughDuration(longestMs)}`

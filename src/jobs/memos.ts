@@ -16,7 +16,7 @@ export const RETRY_MS = [200, 4000] as const
 
 const RETRY_FIRST_MS = 50
 const RETRY_MAX_MS = 1000
-const PATIENCE_MS = 5000
+const WRITE_TIMEOUT_MS = 5000
 
 export function hasMemo(backend: Backend<Guarantee>): backend is MemoBackend {
   return backend.memo !== undefined
@@ -32,7 +32,7 @@ export async function writeMemo(
   change: MemoChange,
   signal: AbortSignal,
 ): Promise<void> {
-  const untilMs = env.clock.monotonicMs() + PATIENCE_MS
+  const untilMs = env.clock.monotonicMs() + WRITE_TIMEOUT_MS
   let failure: unknown
   for (let attempt = 1; env.clock.monotonicMs() < untilMs; attempt++) {
     try {
