@@ -76,7 +76,12 @@ export default defineConfig({
       },
       ...otherServers().map(({ name, insteadOf }) => ({
         extends: true as const,
-        test: { name, include: [`test/servers/${insteadOf}/**/*.test.ts`], env: { TEST_SERVER: name } },
+        test: {
+          name,
+          include: [`test/servers/${insteadOf}/**/*.test.ts`],
+          exclude: ['**/routine-maintenance.long.test.ts'],
+          env: { TEST_SERVER: name },
+        },
       })),
     ],
   },

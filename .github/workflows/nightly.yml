@@ -34,7 +34,20 @@ jobs:
       fail-fast: false
       matrix:
         step:
-          [slow, incidents, mutants, chaos, client-go, newest, postgres18, redis8, valkey9, mysql8.4, mysql9]
+          [
+            slow,
+            incidents,
+            maintenance,
+            mutants,
+            chaos,
+            client-go,
+            newest,
+            postgres18,
+            redis8,
+            valkey9,
+            mysql8.4,
+            mysql9,
+          ]
     steps:
       - uses: actions/checkout@v5
       - if: matrix.step == 'client-go'

@@ -66,10 +66,13 @@ export const testFiles = ['src', 'simulator', 'test']
 
 const longFiles = testFiles.filter((path) => path.endsWith('.long.test.ts'))
 const isSlow = (path) => SLOW.some((pattern) => pattern.test(path))
+const isMaintenance = (path) => path.endsWith('/routine-maintenance.long.test.ts')
 const serverOf = (path) => /^test\/servers\/([^/]+)\//.exec(path)?.[1]
 const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\//.test(path)
 const longTests = (belongs) => () =>
-  longFiles.filter((path) => !isSlow(path) && !PLATFORM.includes(path) && belongs(path))
+  longFiles.filter(
+    (path) => !isSlow(path) && !isMaintenance(path) && !PLATFORM.includes(path) && belongs(path),
+  )
 /** Files with a test whose name ends in, for example, `(needs root)`. */
 const testsThatNeed = (what) => () =>
   testFiles.filter((path) => readFileSync(join(root, path), 'utf8').includes(` (needs ${what})'`))
@@ -126,6 +129,12 @@ export const nightlySteps = [
     commands: [['env', 'MANDATE_INCIDENTS=all', ...vitest('--project', 'long', 'incidents')]],
     servers: Object.values(STORES).flatMap(({ servers }) => servers),
     packages: ['default-jdk-headless', 'openssl', 'postgresql'],
+  },
+  {
+    name: 'maintenance',
+    tests: () => longFiles.filter(isMaintenance),
+    servers: ['consul', 'etcd', 'mongodb', 'redis', 'zookeeper'],
+    packages: ['default-jdk-headless'],
   },
   {
     name: 'demos',

@@ -22,15 +22,25 @@ export class MongoServers extends Ensemble<MongoMember> {
     return MongoServers.#start(1, flags)
   }
 
+  static replicaSet(count: number, ...flags: readonly string[]): Promise<MongoServers> {
+    return MongoServers.#replicaSet(count, flags, {
+      electionTimeoutMillis: 3000,
+      heartbeatIntervalMillis: 500,
+    })
+  }
+
+  static replicaSetWithDefaultTiming(): Promise<MongoServers> {
+    return MongoServers.#replicaSet(3, [], {})
+  }
+
   /** Resolves when a member accepts writes and the others have finished their initial sync. */
-  static async replicaSet(count: number, ...flags: readonly string[]): Promise<MongoServers> {
+  static async #replicaSet(count: number, flags: readonly string[], settings: object): Promise<MongoServers> {
     const servers = await MongoServers.#start(count, ['--replSet', 'test', ...flags])
     try {
       const members = servers.addresses.map((host, _id) => ({ _id, host }))
-      const settings = { electionTimeoutMillis: 3000, heartbeatIntervalMillis: 500 }
       await servers.first.run({ replSetInitiate: { _id: 'test', members, settings } })
       await Promise.all(servers.members.map((member) => member.synced()))
-      await servers.leader()
+      await servers.first.process.until('led', async () => (await servers.leader()) !== undefined)
       return servers
     } catch (error) {
       await servers.close()
