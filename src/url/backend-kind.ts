@@ -56,6 +56,8 @@ export interface DoctorSupport<Description> {
   forTest?(description: Description): Description
   /** The request that shows whether permissions cover an election that may not exist yet. @default 'read' */
   readonly permissionProbe?: 'read' | 'campaign'
+  /** Asks, without writing, which rules these credentials lack to lead an election that they can read. */
+  missingRules?(description: Description, election: string, signal: AbortSignal): Promise<readonly string[]>
   /** Names an election to read instead, if winning the election `test` would disturb the job. */
   electionToRead?(description: Description, test: string): string | undefined
 }

@@ -62,6 +62,10 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
         pem: await kubeconfigCertificate(description, signal),
       }
     },
+    missingRules: async (description, election, signal) => {
+      const { missingRules } = await import('../backends/kubernetes/facts.ts')
+      return missingRules(description, election, signal)
+    },
     forTest: ({ leaderLabel: _label, pod: _pod, events: _events, ...quiet }) => quiet,
     // With `lease`, the test election would share the job's Lease.
     electionToRead: ({ lease }) => lease,

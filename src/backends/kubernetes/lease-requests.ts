@@ -4,6 +4,7 @@ import { pause } from '../../waiting/pause.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { ApiClient, ApiRequest } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
+import { collectionPath } from './lock-format.ts'
 import type { KubernetesObject, LeaseVersion, LockFormat } from './lock-format.ts'
 import { asMandateError } from './refusals.ts'
 import type { ServerStart } from './server-start.ts'
@@ -32,9 +33,7 @@ export class LeaseRequests {
   constructor(options: LeaseRequestsOptions) {
     this.#options = options
     this.namespace = options.namespace
-    const { apiVersion, resource } = options.format
-    const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
-    this.#path = `${root}/namespaces/${encodeURIComponent(options.namespace)}/${resource}`
+    this.#path = collectionPath(options.format, options.namespace)
   }
 
   /** Resolves with null if the Lease does not exist. @throws MandateError */

@@ -48,6 +48,12 @@ export interface LockFormat {
   time(wallMs: number): string
 }
 
+/** The path of a namespace's locks of this format. */
+export function collectionPath({ apiVersion, resource }: LockFormat, namespace: string): string {
+  const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
+  return `${root}/namespaces/${encodeURIComponent(namespace)}/${resource}`
+}
+
 /** The annotation of client-go's older kinds of lock. */
 export const LEADER_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader'
 

@@ -15,3 +15,11 @@ it.each([
 ])('translates %d "%s" to %s, %s', (status, message, code, kind) => {
   expect(asMandateError(new ApiFailure(status, message), 'get', target)).toMatchObject({ code, kind })
 })
+
+it.each([
+  ['update', /\. Add 'billing' to resourceNames/],
+  ['create', /\. Give the Role .* a separate rule for create, without resourceNames/],
+])('names the rule that a refused %s needs', (verb, advice) => {
+  const failure = new ApiFailure(403, `User "app" cannot ${verb} resource "leases"`)
+  expect(String(asMandateError(failure, verb, target))).toMatch(advice)
+})

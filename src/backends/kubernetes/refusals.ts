@@ -12,6 +12,7 @@ export interface Target {
 }
 
 interface Refused extends Target {
+  readonly verb: string
   /** A description of the request. */
   readonly what: string
   readonly error: ApiFailure
@@ -31,7 +32,9 @@ function kindOfForbidden({ message }: ApiFailure): FailureKind {
 }
 
 /** A new Role would be bound to nobody, so the advice is to change the one that is in use. */
-function roleAdvice({ lease }: Target): string {
+function roleAdvice({ lease, verb }: Pick<Refused, 'lease' | 'verb'>): string {
+  if (verb === 'create')
+    return 'Give the Role that is bound to this user a separate rule for create, without resourceNames, which Kubernetes cannot check for a new object; `mandate manifests` prints one'
   return `Add '${lease}' to resourceNames in the Role that is bound to this user. The Role needs get, update and watch for that name, and create without a name; \`mandate manifests\` prints one with its RoleBinding`
 }
 
@@ -82,7 +85,7 @@ export function asMandateError(error: unknown, verb: string, target: Target, isS
   const what = `${verb} of ${target.format.kind} ${target.namespace}/${target.lease}`
   const refusal = refusals[error.status]
   const mayPass = isStarting && [401, 403].includes(error.status)
-  if (refusal !== undefined && !mayPass) return refusal({ ...target, what, error })
+  if (refusal !== undefined && !mayPass) return refusal({ ...target, verb, what, error })
   const details = { tried: [{ target: target.server, reason: error.message }] }
   return new MandateError('BACKEND_UNAVAILABLE', `${what} at ${target.server}: ${error.message}`, details, {
     cause: error,

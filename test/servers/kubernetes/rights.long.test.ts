@@ -48,6 +48,7 @@ async function grant(namespace: string, o: { lock?: LockKind; without?: string }
     rules: { verbs: string[] }[]
   }
   for (const rule of role.rules) rule.verbs = rule.verbs.filter((verb) => verb !== without)
+  role.rules = role.rules.filter(({ verbs }) => verbs.length > 0)
   expect(await server.call('POST', rbac(namespace, 'roles'), role)).toMatchObject({ status: 201 })
   await bind(namespace)
 }
@@ -164,6 +165,34 @@ describe('the Role that we print', () => {
     await first.resign()
     expect((await next).isValid()).toBe(true)
     expect(b.failures).toMatchObject([{ during: 'watch of lease billing', error: { code: 'FORBIDDEN' } }])
+  })
+})
+
+describe('doctor NAME', () => {
+  const CREATE = "- { apiGroups: ['coordination.k8s.io'], resources: ['leases'], verbs: ['create'] }"
+  const UPDATE =
+    "- { apiGroups: ['coordination.k8s.io'], resources: ['leases'], resourceNames: ['billing'], verbs: ['update'] }"
+
+  it.each([
+    { without: 'nothing', exists: false, rules: [] },
+    { without: 'create', exists: false, rules: [CREATE] },
+    { without: 'create', exists: true, rules: [] },
+    { without: 'update', exists: true, rules: [UPDATE] },
+  ])('names the rules for a Role without $without (Lease: $exists), and writes nothing', async (given) => {
+    const namespace = await freshNamespace()
+    await grant(namespace, given)
+    await permitted(namespace)
+    const leases = `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`
+    const stored = async () => ((await server.call('GET', leases)).body as { items: unknown }).items
+    if (given.exists) await server.call('POST', leases, { metadata: { name: 'billing' } })
+    const before = await stored()
+    const stage = new Stage()
+    onTestFinished(() => stage.close())
+    const env = { KUBECONFIG: server.kubeconfig('worker', server.url, namespace), MANDATE_BACKEND: 'k8s://' }
+    const { code, stdout } = await stage.finish(['doctor', 'billing'], env)
+    expect(stdout.match(/- \{ apiGroups.*/g) ?? []).toEqual(given.rules)
+    expect(code).toBe(0)
+    expect(await stored()).toEqual(before)
   })
 })
 

@@ -20,7 +20,7 @@ import { print, printJson, tell } from '../../terminal/streams.ts'
 import { table } from '../../terminal/table.ts'
 import { elects } from './backend.ts'
 import { clusterChecks } from './cluster.ts'
-import { storeChecks } from './store.ts'
+import { leadingCheck, storeChecks } from './store.ts'
 import { certificates } from './certificates.ts'
 import { failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
@@ -98,18 +98,17 @@ async function backendChecks(
       // This runs before the test election, because closing that election closes the connections.
       const ofCluster =
         isEmbedded(description) && hasStatus(backend) ? await clusterChecks(backend, heartbeatMs) : undefined
-      const elected = await elects(
-        backend,
-        name ?? electionToRead(description),
-        await askedServers(context),
-        () => last,
-        terms,
-      ).catch((error: unknown) => failed('settings', error, REFUSED_TERMS_FIX))
+      const toRead = name ?? electionToRead(description)
+      const elected = await elects(backend, toRead, await askedServers(context), () => last, terms).catch(
+        (error: unknown) => failed('settings', error, REFUSED_TERMS_FIX),
+      )
       const ofReport =
         name !== undefined && elected.ok
           ? await failureReportCheck(backend, name, backendKind(description)?.doctor?.permissionProbe)
           : undefined
-      const checks = [elected, ofReport ?? [], ofCluster?.checks ?? []].flat()
+      const ofLeading =
+        toRead !== undefined && elected.ok ? await leadingCheck(description, toRead) : undefined
+      const checks = [elected, ofLeading ?? [], ofReport ?? [], ofCluster?.checks ?? []].flat()
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks
       const peer =

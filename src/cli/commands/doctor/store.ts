@@ -47,3 +47,16 @@ export async function storeChecks(description: BackendDescription): Promise<read
     isOff ? bad('store clock', found, fix) : good('store clock', 'it agrees with this machine'),
   ]
 }
+
+/** Warns if these credentials cannot lead an election. That is no problem, because an observer's account only reads. */
+export async function leadingCheck(
+  description: BackendDescription,
+  election: string,
+): Promise<Check | undefined> {
+  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
+  const asking = backendKind(description)?.doctor?.missingRules?.(description, election, signal)
+  const rules = (await asking?.catch(() => undefined)) ?? []
+  if (rules.length === 0) return undefined
+  const found = [`warning: this account can read '${election}', but cannot lead it`, ...rules].join('\n')
+  return { ...good('permissions', found), fix: 'if candidates use it, add the rules below to its Role' }
+}
