@@ -1,5 +1,6 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import type { ClusterView } from '../../embedded/drivers/embedded/cluster-view.ts'
+import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts'
 import { differenceOf } from './peer-lists.ts'
 import { peersCheck } from './peers.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
@@ -78,5 +79,42 @@ it('does not advise starting replicas that run in another cluster', () => {
   expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
     found: 'no cluster yet: give it cluster=x',
     fix: 'see docs/backends/discovery.md',
+  })
+})
+
+describe('Raft peers that answer without a quorum', () => {
+  function leaderless(
+    lost: Parameters<typeof view>[0],
+    silent: Parameters<typeof view>[1],
+    term = 3,
+  ): ClusterView {
+    const { answers, ...rest } = view(lost, silent)
+    const members = { voters: ['a', 'b', 'c'], learners: [], wanted: {}, isCommitted: true }
+    return {
+      ...rest,
+      answers: answers.map((answer) => {
+        const peers = answer.peers.map((peer) => ({ ...peer, problem: null }))
+        return { ...answer, quorum: false, term, members, peers }
+      }),
+    }
+  }
+  const diagnoses = (found: ClusterView) => [missingQuorum(found), JSON.stringify(peersCheck(found))]
+
+  it.each([
+    ['all', leaderless({ a: '', b: '', c: '' }, {})],
+    ['most', leaderless({ a: 'c', b: 'c' }, { c: 'unreachable' })],
+  ])('are suspected of slow disks if %s of them reach each other', (_, found) => {
+    for (const text of diagnoses(found)) {
+      expect(text).toMatch(/elected nobody.*slow disks.*calm/)
+      expect(text).not.toMatch(/network|not connected/)
+    }
+  })
+
+  it.each([
+    ['they cannot reach each other', leaderless({ a: 'bc', b: 'ac', c: 'ab' }, {})],
+    ['only a minority answers', leaderless({ a: '' }, { b: 'unreachable', c: 'unreachable' })],
+    ['they have no data yet', leaderless({ a: '', b: '', c: '' }, {}, 0)],
+  ])('are not suspected if %s', (_, found) => {
+    for (const text of diagnoses(found)) expect(text).not.toContain('disk')
   })
 })

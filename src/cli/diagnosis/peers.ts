@@ -1,5 +1,5 @@
 import type { ClusterView } from '../../embedded/drivers/embedded/cluster-view.ts'
-import { waitIn } from '../../embedded/drivers/embedded/missing-quorum.ts'
+import { electsNobody, SLOW_DISKS, waitIn } from '../../embedded/drivers/embedded/missing-quorum.ts'
 import { ownProblems, isBlank } from '../../embedded/cluster/wire/peer-problem.ts'
 import { bad, good } from './check.ts'
 import type { Check } from './check.ts'
@@ -29,6 +29,8 @@ export function peersCheck({ answers, silent, noCluster }: ComparedView): Check 
     return bad('peers', found, fix)
   }
   const missing = [...outages(silent), ...lostConnections(answers, silent)]
+  if (electsNobody({ answers }))
+    return bad('peers', ['most peers answer, but have elected nobody', ...missing].join('; '), SLOW_DISKS)
   const late = answers.filter(({ quorum }) => !quorum).map(({ peer }) => peer)
   // If peers are missing, a lack of quorum is only a consequence, so it is not listed separately.
   if (missing.length === 0 && late.length > 0) missing.push(`no quorum yet on ${late.join(', ')}`)

@@ -18,6 +18,22 @@ export const TWO_PEERS =
 export const TWO_VOTERS =
   'a cluster of 2 voters has no leader while one of them is down: run three replicas with expect=3'
 
+/** A vote counts only once it is on the disk, so with slow disks every election times out. */
+export const SLOW_DISKS = 'if that lasts, check for slow disks, or use timing=calm on all peers'
+
+/** Whether a majority of the Raft voters have data and reach each other, but have no leader. */
+export function electsNobody({ answers }: Pick<ClusterView, 'answers'>): boolean {
+  const voters = newestVoters({ answers })
+  if (voters === undefined || answers.some(({ quorum }) => quorum)) return false
+  const able = answers.filter(({ peer, term }) => voters.includes(peer) && term > 0)
+  const reached = ({ peer, peers }: (typeof able)[number]): number =>
+    peers.filter(
+      ({ id, reachable, problem }) =>
+        id === peer || (reachable && problem === null && able.some((other) => other.peer === id)),
+    ).length
+  return able.some((answer) => reached(answer) >= majoritySize(voters.length))
+}
+
 /** Returns a one-line explanation, or undefined if there is a quorum. `showsRoles` adds the peers' Raft roles. */
 export function missingQuorum(
   { answers, silent, noCluster, lastVoters, lostMajority }: ClusterView,
@@ -38,7 +54,8 @@ export function missingQuorum(
     .join(', ')
   const needed = majoritySize(voters.length)
   const unready = voters.length === 1 ? 'but it is not ready' : 'but they are not connected to each other yet'
-  const must = votes < needed ? `${needed} must` : unready
+  const why = electsNobody({ answers }) ? `but have elected nobody; ${SLOW_DISKS}` : unready
+  const must = votes < needed ? `${needed} must` : why
   const not = silence === '' ? '' : `; no answer from ${silence}`
   return `no quorum yet: ${count} answer, ${must}. Answered: ${answered}${not}${waitIn(answers)}`
 }
