@@ -43,6 +43,11 @@ export function isAddress(value: unknown): boolean {
   return typeof value === 'string' && (addressIn(value)?.port ?? 0) > 0
 }
 
+/** Whether a peer can listen there: at such an address, or with `:port` on every interface. */
+export function isListenAddress(value: unknown): boolean {
+  return typeof value === 'string' && (listenAddressIn(value)?.port ?? 0) > 0
+}
+
 /** Reads `host` or `host:port`. The problem never quotes the value, which may contain a password. */
 export function parseServer(value: unknown): Parsed<Endpoint> {
   const { host = '', port } = (typeof value === 'string' ? split(value) : undefined) ?? {}

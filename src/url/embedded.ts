@@ -6,6 +6,7 @@ import { MandateError } from '../errors.ts'
 import { shortestLeaseMs } from '../lease/timing-rules.ts'
 import { timingPresets } from '../lease/timing.ts'
 import type { Timing } from '../lease/timing.ts'
+import { isListenAddress } from '../input/address.ts'
 import { isRecord } from '../input/values.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { EmbeddedDescription, EmbeddedEngine } from './description.ts'
@@ -83,7 +84,8 @@ function embeddedKind(type: EmbeddedEngine): BackendKind<EmbeddedDescription> {
 function describeEmbedded(type: EmbeddedEngine, fields: Fields): EmbeddedDescription {
   const self = fields.text('self')
   const listen = fields.text('listen')
-  const address = listen === undefined ? undefined : fields.server('listen', listen)
+  const isEverywhere = listen?.startsWith(':') === true && isListenAddress(listen)
+  const address = listen === undefined || isEverywhere ? undefined : fields.server('listen', listen)
   if (address !== undefined && address.port === undefined)
     fields.problem(`listen '${listen}' has no port: write host:port`)
   const own = present({ self, dataDir: fields.path('dataDir'), listen, timing: timingOf(fields) })

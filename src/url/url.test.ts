@@ -40,6 +40,12 @@ describe('raft URLs', () => {
     expect(problemsOf('paxos://?discover=h:1')).toContain('discover belongs to raft://')
   })
 
+  test('listen needs no host, but a port', () => {
+    expect(parse('raft://?discover=dns:peers:7401&expect=3&listen=:7401')).toMatchObject({ listen: ':7401' })
+    for (const listen of [':', ':0', '::7401'])
+      expect(problemsOf(`raft://a@h:7401?listen=${listen}`)).toContain('listen is not an address')
+  })
+
   test('IPv6 is written in brackets, in peers and in listen', () => {
     expect(parse('raft://a@[::1]:7401,b@[fe80::2]:7402?listen=[::]:7401')).toEqual({
       type: 'raft',

@@ -29,6 +29,8 @@ it.each(['deployment.yaml', 'statefulset.yaml', 'compose.yaml', 'billing.service
 it.each(['deployment.yaml', 'statefulset.yaml'])('%s lets the replicas find each other', (name) => {
   const documents = parseAllDocuments(read(name))
   expect(documents.flatMap(({ errors }) => errors)).toEqual([])
+  // By default a replica listens only on IPv4, and the pods of an IPv6 cluster have no such address.
+  expect(read(name)).toContain('&listen=:7401&')
   const [service, replicas] = documents.map((document) => document.toJS() as unknown)
   expect(service).toMatchObject({
     kind: 'Service',

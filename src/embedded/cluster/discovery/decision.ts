@@ -30,7 +30,7 @@ export function decide(
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
   if (!blank.some(({ replica }) => replica.storageId === self.storageId)) {
     const addresses = [...named].join(', ') || 'there are none'
-    const hint = addresses.includes('[') ? '; for IPv6, set listen to [::]:PORT' : ''
+    const hint = addresses.includes('[') ? '; for IPv6, set listen to :PORT' : ''
     return wait(`none of these addresses leads to this replica: ${addresses}${hint}`)
   }
   const twin = blank.find(

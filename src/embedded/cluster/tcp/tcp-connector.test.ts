@@ -1,4 +1,6 @@
-import { expect, it } from 'vitest'
+import { networkInterfaces } from 'node:os'
+import { expect, it, onTestFinished } from 'vitest'
+import { joinAddress } from '../../../input/address.ts'
 import type { Connection } from '../../../seams/connector.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { tcpConnector } from './tcp-connector.ts'
@@ -50,4 +52,29 @@ it('tries IPv4 if nothing listens on the IPv6 address of a name', async () => {
   expect(connection.identity).toBeUndefined()
   connection.destroy()
   await listening.close()
+})
+
+it('listens on every family of the machine if no host is given, but only with protection', async () => {
+  const events = { accepted: (each: Connection) => each.destroy(), failed: () => undefined }
+  const unprotected = tcpConnector({ clock: manualClock() }).listen(':0', events)
+  await expect(unprotected).rejects.toMatchObject({ code: 'INSECURE_LISTENER' })
+
+  const connector = tcpConnector({ clock: manualClock(), insecure: true })
+  const listening = await connector.listen(':0', events)
+  onTestFinished(() => listening.close())
+  // Other replicas are told this address, and replace only these two hosts with the one that it dials from.
+  const [, port] = /^(?:\[::\]|0\.0\.0\.0):(\d+)$/.exec(listening.address) ?? []
+  const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
+    all?.some(({ address }) => address === '::1'),
+  )
+  for (const host of hasIpv6 ? ['127.0.0.1', '::1'] : ['127.0.0.1']) {
+    const connection = await new Promise<Connection>((connected, failed) => {
+      connector.dial(joinAddress(host, Number(port)), 1024, {
+        connecting: () => undefined,
+        connected,
+        failed,
+      })
+    })
+    connection.destroy()
+  }
 })

@@ -10,7 +10,7 @@ import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'
 import { TcpConnection } from './tcp-connection.ts'
 import { socketProblem } from './socket-errors.ts'
-import { addressIn } from '../../../input/address.ts'
+import { addressIn, listenAddressIn } from '../../../input/address.ts'
 
 const MAX_QUEUED_BYTES = 8 * 1024 * 1024
 /** Debian and Ubuntu map the machine's own name to this address in /etc/hosts. */
@@ -102,7 +102,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       }
     },
     async listen(listen, { accepted, refused, failed }) {
-      const { host, port } = parseAddress(listen)
+      const { host, port } = listenAddressIn(listen) ?? parseAddress(listen)
       if (!insecure && credentials === undefined && !isLoopback(host)) {
         throw new MandateError(
           'INSECURE_LISTENER',
@@ -123,7 +123,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
       await new Promise<void>((resolve, reject) => {
         const onError = (error: NodeJS.ErrnoException): void => reject(listenError(listen, error))
         server.once('error', onError)
-        server.listen({ host, port, exclusive: true }, () => {
+        // Without a host, Node.js listens on both families, or on IPv4 if the machine has no IPv6.
+        server.listen({ ...(host !== '' && { host }), port, exclusive: true }, () => {
           server.off('error', onError)
           // Without free file descriptors, accepting fails. Open connections continue.
           server.on('error', failed)

@@ -46,7 +46,10 @@ export interface DiscoveryOptions extends Omit<RaftOptions, 'peers'> {
   readonly self?: string | undefined
   /** The data directory. Without one, a restarted process joins as a new replica. */
   readonly dataDir?: string | undefined
-  /** The address to listen on. @default the port in `discover`, on all IPv4 interfaces */
+  /**
+   * The address to listen on. `:PORT` is every interface, IPv4 and IPv6.
+   * @default the port in `discover`, on all IPv4 interfaces
+   */
   readonly listen?: string | undefined
   /** All tokens are greater than this value. Set it when you migrate an election from another backend. @default 0n */
   readonly tokenBase?: bigint | undefined

@@ -5,7 +5,7 @@ import { MandateError } from '../../../errors.ts'
 import type { TimingInput } from '../../../lease/timing.ts'
 import { anything, checkOptions, isText, oneOf, type OptionRules } from '../../../contract/option-problems.ts'
 import { ENVIRONMENT_RULES, STORE_RULES, type EnvironmentOptions } from '../../../contract/common-options.ts'
-import { isAddress } from '../../../input/address.ts'
+import { isAddress, isListenAddress } from '../../../input/address.ts'
 import { isRecord } from '../../../input/values.ts'
 
 export interface EmbeddedOptions extends EnvironmentOptions {
@@ -18,7 +18,7 @@ export interface EmbeddedOptions extends EnvironmentOptions {
   readonly peers: Readonly<Record<string, string>>
   /** This peer's data directory, required with `self`. Each peer needs its own, which must never be copied. */
   readonly dataDir?: string | undefined
-  /** The address to listen on. @default this peer's own entry in `peers` */
+  /** The address to listen on. `:PORT` is every interface, IPv4 and IPv6. @default this peer's own entry in `peers` */
   readonly listen?: string | undefined
   /** The cluster's name, which is also the scope of its tokens. @default a hash of `peers` and `tokenBase` */
   readonly cluster?: string | undefined
@@ -62,7 +62,7 @@ export const EMBEDDED_RULES: OptionRules<EmbeddedOptions> = {
     (value: string) => isText(value) && !hasStrayLineEnd(value),
     'a data directory for this peer, without a trailing line break',
   ],
-  listen: [isAddress, ADDRESS],
+  listen: [isListenAddress, ADDRESS],
   cluster: [
     (value: unknown) => /^[\x21-\x7e]{1,64}(?:~[0-9a-f]{8})?$/.test(String(value)),
     '1-64 printable characters without spaces',

@@ -1,5 +1,6 @@
 /** The id of a replica and where it listens, with defaults for what the user omits. */
 import { hostname } from 'node:os'
+import { listenAddressIn } from '../../../input/address.ts'
 import { isLoopback, parseAddress } from '../../cluster/tcp/address.ts'
 import { listedIn, portOf, type Discover } from '../../cluster/tcp/look-up.ts'
 
@@ -31,7 +32,7 @@ export function ownPlace({ discover, self, listen }: Given): OwnPlace {
  */
 export function problemOfListener(listen: string, discover: Discover): string | undefined {
   const listed = listedIn(discover)
-  const { host, port } = parseAddress(listen)
+  const { host, port } = listenAddressIn(listen) ?? parseAddress(listen)
   const isHere = isLoopback(host) || listed.every((address) => isLoopback(address.host))
   if (listed.length === 0 || !isHere || listed.some((address) => address.port === port)) return undefined
   return `one of the ports in \`discover\`, which are ${listed.map((address) => address.port).join(', ')}`
