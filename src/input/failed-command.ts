@@ -9,15 +9,15 @@ const FAILED = 'Command failed: '
 /** What Node.js and execa write after `Command`, and what execa may add to that. */
 const endings = [
   ' failed',
-  String.raw` timed out after \d+ milliseconds`,
+  String.raw` timed out after [\d.]+ milliseconds`,
   ' was (?:gracefully )?canceled',
   ' was killed(?= with SIG)',
   String.raw`'s (?:IPC )?\S+ was larger than \d+ \w+`,
 ]
 const cause = String.raw`(?: with (?:exit code \d+|E[A-Z]+|SIG\w+ \([^:\n]{1,80}\)))?`
-const force = String.raw`(?: and was forcefully terminated after \d+ milliseconds)?`
-/** `Command` is a word of its own, unlike in `GetObjectCommand`, but it may follow an escaped line break. */
-const opening = String.raw`(?<!(?<!\\)\w)Command(?:${endings.join('|')})${cause}${force}: `
+const force = String.raw`(?: and was forcefully terminated after [\d.]+ milliseconds)?`
+/** `Command` is a word of its own, unlike in `GetObjectCommand`, but it may follow an escape or a colour code. */
+const opening = String.raw`(?<![A-Za-z]{2}|[A-Z]\d)Command(?:${endings.join('|')})${cause}${force}: `
 /** Many wrappers put the program's output there, which begins like `ERROR:`. No program is named so, but a drive is. */
 const notOutput = String.raw`(?!\s*[^\s=]{2,}:(?:\s|$))`
 /** The line ends at a line break that is neither quoted nor escaped. */
