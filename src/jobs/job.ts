@@ -265,14 +265,17 @@ export class Job {
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
-      this.listing.endForgetting({
-        isAsking: [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron'),
-      })
+      this.listing.endForgetting({ isAsking: this.#hasCaller })
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)
     else await this.runner.write(step.record, leadership)
     this.#removeFinishedTriggers()
+  }
+
+  /** Whether another scheduler asks for the ticks. */
+  get #hasCaller(): boolean {
+    return !this.isCron || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
   }
 
   /** The run that the holder of the election would begin now. */

@@ -11,7 +11,10 @@ export class Listing {
   readonly #parts: JobParts
   /** The id of the latest mark, or 0. Undefined until a job of `cron()` or `every()` has read the controls. */
   #knownMark: number | undefined
-  /** On the monotonic clock. It is set when a mark appears, because this replica is then probably being replaced. */
+  /**
+   * On the monotonic clock. It is set when a mark appears, because this replica is then probably being replaced. A job
+   * of `run()` waits for its next call instead, however long that takes.
+   */
   #unlistedUntilMs: number | undefined
 
   constructor(parts: JobParts) {
@@ -21,12 +24,14 @@ export class Listing {
   /** Call it after the first read, so that a mark from before the registration is not taken for a new one. */
   registered(): void {
     this.#knownMark = this.#mark?.id ?? 0
+    this.#unlistedUntilMs = undefined
     this.#parts.list.add(this.#parts.job, { mayBeMissing: true })
   }
 
   controlsChanged(): void {
     const id = this.#mark?.id
-    if (id === undefined || this.#knownMark === undefined || id === this.#knownMark) return
+    if (id === undefined || id === this.#knownMark) return
+    if (this.#knownMark === undefined) return void (this.#unlistedUntilMs = Infinity)
     this.#knownMark = id
     this.#unlistedUntilMs = this.#parts.backend.env.clock.monotonicMs() + DEPLOY_MS
   }

@@ -100,7 +100,7 @@ export async function readJobs(
   }
   return {
     jobs: jobs.flatMap((job, index) => listedJob(job, reads[index]!, refusals.get(job)) ?? []),
-    areAllForgotten: text !== null && jobs.length === 0,
+    areAllForgotten: text === '[]',
   }
 }
 

@@ -76,6 +76,18 @@ test('a success replaces the guess of a replica that restored the run as still o
   expect(stored(world)).toMatchObject({ outcome: 'succeeded' })
 })
 
+test('a forgotten job of run() is restored, but listed only by its next call', async () => {
+  const world = testWorld()
+  const a = world.start('a')
+  await world.settle(a.jobs.run('digest', START, a.work()))
+  await world.settle(world.start('operator').jobs.forget('digest'), 5000)
+  restartEmpty(world, 'a')
+  await world.pass(2 * world.leaseMs)
+  expect([stored(world), world.store.memo('jobs.jobs')]).toMatchObject([{ tick: START }, null])
+  await world.settle(a.jobs.run('digest', START + HOUR_MS, a.work()), 100)
+  expect(world.store.memo('jobs.jobs')).toBe('["digest"]')
+})
+
 test('a new session on a store that has its data only reads', async () => {
   const world = testWorld()
   startWeekly(world, 'a')
