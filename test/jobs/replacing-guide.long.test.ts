@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { expect, it, vi } from 'vitest'
 import { memory } from '../../src/backends/memory.ts'
 import type { Backend } from '../../src/index.ts'
-import { createJobs, type Jobs } from '../../src/jobs/index.ts'
+import { createJobs, type Jobs, type JobsOptions } from '../../src/jobs/index.ts'
 import { testCluster } from '../../src/testing/index.ts'
 import { documentedExample } from '../conformance/documented-example.ts'
 
@@ -16,8 +16,8 @@ const { applySetting } = await documentedExample<{
   applySetting: (jobs: Jobs, expression: string | undefined, prune: () => unknown) => Promise<void>
 }>('guides/replacing', '## A job that users switch off')
 
-const { logErrors } = await documentedExample<{
-  logErrors: (logger: { error(message: string): void }) => object
+const { withErrors } = await documentedExample<{
+  withErrors: (logger: object) => JobsOptions['logger']
 }>('guides/replacing', '## A log of errors')
 
 const newCluster = () => testCluster({ now: new Date('2027-03-01T02:30:00Z'), leaseMs: HOUR_MS })
@@ -64,13 +64,10 @@ it('a timer repeats a run whose replica has crashed', async () => {
 })
 
 it('a failed job reaches the log of errors', async () => {
-  const error = vi.fn()
-  const jobs = startCleanup(memory(logErrors({ error })), HOUR_MS, () =>
-    Promise.reject(new Error('no space')),
-  )
-  await expect
-    .poll(() => error.mock.calls, { timeout: 20_000 })
-    .toContainEqual(["job 'cleanup': Error: no space"])
+  const logger = { info: vi.fn(), error: vi.fn() }
+  const jobs = createJobs({ name: 'jobs', backend: memory(), logger: withErrors(logger) })
+  jobs.every('cleanup', HOUR_MS, () => Promise.reject(new Error('no space')))
+  await expect.poll(() => String(logger.error.mock.calls), { timeout: 20_000 }).toMatch(/cleanup.*no space/)
   await jobs.close()
 })
 
