@@ -2,7 +2,7 @@
  * These tests use the Linux kernel and virtual time. Several backends in one process compete just as separate
  * processes do. `local/portable.long.test.ts` tests what other systems use.
  */
-import {
+import fs, {
   chmodSync,
   chownSync,
   statSync,
@@ -19,9 +19,10 @@ import {
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { ownCases } from '../../test/conformance/own-cases.ts'
 import { playConformance } from '../../test/conformance/play.ts'
 import { createElection } from '../election/election.ts'
-import type { ConformanceWorld } from '../testing/conformance.ts'
+import type { ConformanceSetup, ConformanceWorld } from '../testing/conformance.ts'
 import { manualClock } from '../testing/manual-clock.ts'
 import type { ManualClock } from '../testing/manual-clock.ts'
 import { localCapabilities } from './local/driver.ts'
@@ -35,27 +36,26 @@ const restart = 'the kernel restarts with all processes'
 const onLinux = describe.runIf(process.platform === 'linux')
 
 onLinux('on Linux', () => {
-  playConformance(
-    {
-      name: 'local',
-      capabilities: localCapabilities,
-      absent: {
-        crash: killed,
-        restartArbiter: restart,
-        disconnect: noLine,
-        loseNextReply: noLine,
-        delayReplies: noLine,
-        evidence: noLine,
-      },
-      leaseMs: 1000,
-      create: async () => world(),
+  const setup: ConformanceSetup = {
+    name: 'local',
+    capabilities: localCapabilities,
+    absent: {
+      crash: killed,
+      restartArbiter: restart,
+      disconnect: noLine,
+      loseNextReply: noLine,
+      delayReplies: noLine,
+      evidence: noLine,
     },
-    [
-      `no crash here: ${killed}`,
-      `no restartArbiter here: ${restart}`,
-      ...['disconnect', 'loseNextReply', 'delayReplies'].map((hook) => `no ${hook} here: ${noLine}`),
-    ],
-  )
+    leaseMs: 1000,
+    create: async () => world(),
+  }
+  for (const { name, run } of ownCases(setup)) it(`${name}`, () => run())
+  playConformance(setup, [
+    `no crash here: ${killed}`,
+    `no restartArbiter here: ${restart}`,
+    ...['disconnect', 'loseNextReply', 'delayReplies'].map((hook) => `no ${hook} here: ${noLine}`),
+  ])
 })
 
 function world(): ConformanceWorld {
@@ -178,6 +178,34 @@ onLinux('local on Linux', () => {
     await backend.close()
   })
 
+  it('keeps the election of a leader whose socket was removed for a lease, so that its work can stop', async () => {
+    const clock = manualClock()
+    const backend = local({ folder, clock, leaseMs: 3000, onBackgroundFailure: () => undefined })
+    const first = await createElection({ name: 'billing', backend }).campaign()
+    const files = new Folder(folder)
+    const [session = ''] = files.sessions()
+    rmSync(files.at('sessions', session, 'socket'))
+    for (let ms = 0; ms < 3000 && first.isValid(); ms += 100) await clock.advanceAsync(100)
+    expect(first.isValid()).toBe(false)
+    await clock.advanceAsync(2000)
+    expect(files.list(placeOf('elections', 'billing'))).toEqual([session])
+    await clock.advanceAsync(1000)
+    expect(files.list(placeOf('elections', 'billing'))).toEqual([])
+    await backend.close()
+  })
+
+  it("does not overwrite its successor's record if it proclaims before it has noticed its loss", async () => {
+    const backend = local({ folder, onBackgroundFailure: () => undefined })
+    const leadership = await createElection({ name: 'billing', backend }).campaign()
+    const [files, place] = [new Folder(folder), placeOf('elections', 'billing')]
+    const successor = { session: 'other', id: 'b', token: `${leadership.token + 1n}`, metadata: {} }
+    mkdirSync(files.at('sessions', successor.session))
+    writeFileSync(files.at(`${place}.json`), JSON.stringify(successor))
+    await leadership.proclaim({ address: 'a' }).catch(() => undefined)
+    expect(files.read(place)).toEqual(successor)
+    await backend.close()
+  })
+
   it('creates no folder for an observer, which still sees a later leader', async () => {
     const missing = join(folder, 'missing')
     const [observer, candidate] = [local({ folder: missing }), local({ folder: missing })]
@@ -254,6 +282,17 @@ onLinux('local on Linux', () => {
     await backend.close()
   })
 
+  it('issues no token while the last one cannot be read, because the clock may be behind it', () => {
+    const [own, place] = [new Folder(folder), placeOf('elections', 'billing')]
+    own.prepare()
+    writeFileSync(own.at(`${place}.json`), JSON.stringify({ token: '5000' }))
+    vi.spyOn(own, 'at').mockImplementationOnce(() => {
+      throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
+    })
+    expect(() => own.nextToken(place, 1)).toThrow('too many open files')
+    expect(own.nextToken(place, 1)).toBe(5001n)
+  })
+
   it('leaves only files that the owner of the folder can remove', async () => {
     const isRoot = process.geteuid?.() === 0
     if (isRoot) chownSync(folder, 65_534, 65_534)
@@ -287,6 +326,18 @@ onLinux('local on Linux', () => {
     expect(own.readMemo('jobs')).toBe('{"tick":3}')
     writeFileSync(own.at('jobs.memo'), readFileSync(own.at('jobs.memo'), 'utf8').replace(':3', ':1'))
     expect(own.readMemo('jobs')).toBe('wrong checksum')
+  })
+
+  it('flushes a memo before it replaces the old one', () => {
+    const own = new Folder(folder)
+    own.prepare()
+    own.writeMemo('jobs', 'old')
+    const fsync = vi.spyOn(fs, 'fsyncSync').mockImplementationOnce(() => {
+      throw new Error('the power has failed')
+    })
+    onTestFinished(() => fsync.mockRestore())
+    expect(() => own.writeMemo('jobs', 'new')).toThrow('the power has failed')
+    expect(own.readMemo('jobs')).toBe('old')
   })
 
   it('refuses a folder that other machines may share', () => {

@@ -162,7 +162,7 @@ function inapplicable(
 }
 
 /** Runs one case in a new world. Resolves with a reason if the case finds that it does not apply. */
-async function runCase(
+export async function runCase(
   setup: ConformanceSetup,
   { needs = [], run }: CaseDefinition,
   mode: Exclusivity,

@@ -10,6 +10,7 @@ import {
 import { mortalClock, type MortalClock } from '../integration/mortal-clock.ts'
 import { watchSockets } from '../integration/open-sockets.ts'
 import { unlessStalled } from '../integration/stalls.ts'
+import { ownCases } from '../conformance/own-cases.ts'
 import { inRealTime } from '../conformance/real-time.ts'
 import { FaultProxy, type Matcher } from './proxy.ts'
 
@@ -106,7 +107,7 @@ export function playOnServers(suite: ServerSuite, leftOut: readonly string[]): v
   vi.setConfig({ maxConcurrency: concurrency, testTimeout: 180_000 })
   const cases = backendConformance(suite)
   describe(`${suite.name} conforms`, () => {
-    for (const { theme, name, skipped, run } of cases)
+    for (const { theme, name, skipped, run } of [...cases, ...ownCases(suite)])
       if (skipped === undefined)
         it(
           `${theme}: ${name}`,

@@ -1,14 +1,18 @@
+import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
+import { connect, createServer, type Socket } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { Folder, placeOf } from './folder.ts'
 import { Lives } from './liveness.ts'
 
-function sessionWithWarden(agoMs: number) {
+const session = '0123456789abcdef'
+
+function sessionWithoutSocket() {
   const folder = new Folder(mkdtempSync(join(tmpdir(), 'mandate-lives-')))
-  const [clock, session, place] = [manualClock(), '0123456789abcdef', placeOf('elections', 'e')]
+  const clock = manualClock()
   const lives = new Lives(folder, clock, () => undefined)
   onTestFinished(() => {
     lives.close()
@@ -16,12 +20,18 @@ function sessionWithWarden(agoMs: number) {
   })
   folder.prepare()
   folder.make(folder.at('sessions', session))
+  return { folder, clock, look: () => lives.of(session) }
+}
+
+function sessionWithWarden(agoMs: number) {
+  const { folder, clock, look } = sessionWithoutSocket()
+  const place = placeOf('elections', 'e')
   folder.put(folder.at('sessions', session, 'guard'), '1000')
   folder.put(folder.at('elections', 'README'), '')
   folder.take(place, session)
   folder.keep(join('sessions', session, 'guard'), clock.wallMs() - 60_000)
   folder.keep(join(place, session), clock.wallMs() - agoMs)
-  return { folder, clock, look: () => lives.of(session) }
+  return { folder, clock, look }
 }
 
 it.each([
@@ -46,3 +56,30 @@ it.each([
     expect(await look()).toBe('gone')
   },
 )
+
+describe.runIf(process.platform === 'linux')('a session is alive although', () => {
+  async function listeningSession(accept: (socket: Socket) => void) {
+    const { folder, clock, look } = sessionWithoutSocket()
+    const path = folder.at('sessions', session, 'socket')
+    const server = createServer(accept).listen({ path, backlog: 1 })
+    onTestFinished(() => void server.close())
+    await once(server, 'listening')
+    return { path, clock, look }
+  }
+
+  it('its backlog is full, as that of a frozen process becomes', async () => {
+    const { path, look } = await listeningSession(() => undefined)
+    // The server accepts none of these before the next turn of the event loop.
+    const queued = Array.from({ length: 8 }, () => connect(path).on('error', () => undefined))
+    onTestFinished(() => queued.forEach((socket) => socket.destroy()))
+    expect(await look()).toBe('alive')
+  })
+
+  it('it hangs up without a greeting, as a process without descriptors does', async () => {
+    const { clock, look } = await listeningSession((socket) => socket.destroy())
+    await look()
+    // The timer for the next attempt is set when the connection has closed.
+    await expect.poll(() => clock.pendingTimers()).toBe(1)
+    expect(await look()).toBe('alive')
+  })
+})
