@@ -19,12 +19,13 @@ async function secondaries(): Promise<MongoServers['members']> {
   return servers.members.filter((member) => member !== primary)
 }
 
-it('asks for a majority in every write, even if the client has w=1', async () => {
+it('asks for a majority in every write and read, even if the client has w=1', async () => {
   const client = await new MongoClient(`${servers.url}?w=1`, { monitorCommands: true }).connect()
   onTestFinished(() => client.close())
   const concerns = new Set<unknown>()
   client.on('commandStarted', ({ commandName, command }) => {
     if (['update', 'findAndModify', 'delete'].includes(commandName)) concerns.add(command['writeConcern']?.w)
+    if (commandName === 'aggregate') concerns.add(command['readConcern']?.level)
   })
   await (await candidate('writer', { database: client, prefix: 'concern' }).campaign()).resign()
   expect([...concerns]).toEqual(['majority'])

@@ -1,9 +1,32 @@
+import { expect, it, onTestFinished } from 'vitest'
 import { sourceOf } from '../../../src/backends/postgres/clients.ts'
 import { PostgresTable } from '../../../src/backends/postgres/table.ts'
 import { PostgresServer } from '../postgres.ts'
-import { playTableRules } from '../table-rules.ts'
+import { call, playTableRules, sessionIn, tableEnv } from '../table-rules.ts'
 
-playTableRules(
+const scene = playTableRules(
   () => PostgresServer.start(),
   ({ url }, prefix, o) => new PostgresTable(sourceOf(url, o.connectMs), prefix, o),
+  { restartLosesWrites: false },
 )
+
+it('a win and a memo are committed synchronously, although synchronous_commit is off', async () => {
+  const { server, prefix } = await scene()
+  await server.run(`ALTER ROLE ALL SET synchronous_commit = off;
+    CREATE TABLE commits (name text, setting text);
+    CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql AS
+      'BEGIN INSERT INTO commits VALUES (NEW.name, current_setting(''synchronous_commit'')); RETURN NULL; END';
+    CREATE CONSTRAINT TRIGGER note AFTER INSERT ON ${prefix}_election INITIALLY DEFERRED
+      FOR EACH ROW EXECUTE FUNCTION note()`)
+  onTestFinished(async () => void (await server.run('ALTER ROLE ALL RESET synchronous_commit')))
+  // Only a new connection gets the setting.
+  const table = new PostgresTable(sourceOf(server.url, 30_000), prefix, tableEnv())
+  onTestFinished(() => table.close())
+  await table.prepare(call)
+  await (await sessionIn(table, 'c')).bid(0n)
+  await table.swap([{ name: 'memo', from: null, to: 'one' }], call)
+  expect((await server.run('SELECT name, setting FROM commits ORDER BY name')).rows).toEqual([
+    { name: 'job', setting: 'on' },
+    { name: 'memo', setting: 'on' },
+  ])
+})
