@@ -67,6 +67,24 @@ it('a leader that resigned cannot write, and the writes of one call succeed or f
   expect(await servers.etcdctl('get', 'y', '--print-value-only')).toBe('2')
 })
 
+it('an old token stays refused if its process leads again under the same lease', async () => {
+  const backend = etcd({ endpoints: [address] })
+  ends.push(() => backend.close())
+  // This one keeps the session open.
+  await createElection({ name: 'other', backend }).campaign()
+  const election = createElection({ name: 'again', backend })
+  const { write, condition } = guard()
+  const first = await election.campaign()
+  const { key } = await condition(fenceOf(first))
+  await first.resign()
+  const second = await election.campaign()
+  expect((await condition(fenceOf(second))).key).toBe(key)
+  await write(fenceOf(second), [{ put: 'turn', value: 'second' }])
+  const late = write(fenceOf(first), [{ put: 'turn', value: 'first' }])
+  await expect(late).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  expect(await servers.etcdctl('get', 'turn', '--print-value-only')).toBe('second')
+})
+
 it('a token base is subtracted, and a token of another scope is refused', async () => {
   const leadership = await candidate('based', 'a', 1_000_000n).campaign()
   const fence = fenceOf(leadership)

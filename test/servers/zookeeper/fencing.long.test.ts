@@ -63,6 +63,13 @@ it('refuses a leader that was paused past its session, however late it writes, a
   await paused.ended
 })
 
+it("refuses a former leader's first write, although its successor has a znode", async () => {
+  const former = await lead('a', 'succeeded')
+  await former.resign()
+  await lead('b', 'succeeded')
+  await expect(guard.write(fenceOf(former), [])).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+})
+
 it('refuses a leader that resigned, even without a successor, and with a new guard', async () => {
   const leadership = await lead('a', 'resigned')
   const fence = fenceOf(leadership)
