@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import type { LossReason } from '../../../contract/backend.ts'
 import { testCluster } from '../../../testing/test-cluster.ts'
 import { remainingUntil } from './warden-protocol.ts'
 import type { FromWarden, ToWarden } from './warden-protocol.ts'
@@ -230,3 +231,41 @@ describe('a planned stop', () => {
 
 const resign = (): Promise<unknown> => Promise.resolve()
 const transfer = (): Promise<'done'> => Promise.resolve('done')
+
+describe('the supervisor does not wait for a grace period', () => {
+  function running(lost: Promise<LossReason>): Warden {
+    const warden = new Warden()
+    const ended = new CommandRun({
+      leadership: { token: 1n, remainingMs: () => leaseMs, lost, resign, transfer },
+      warden,
+      command: { file: 'true', args: [], env: {} },
+      exclusivity: 'time',
+      leaseMs,
+      graceMs: 30_000,
+      marginMs,
+      killSignal: 'SIGTERM',
+      log: { event: () => undefined, lost: () => undefined },
+    }).run()
+    warden.tell({ type: 'started', pid: 1 })
+    onTestFinished(async () => void (await (warden.tell({ type: 'gone' }), ended)))
+    return warden
+  }
+
+  test.each(['transferred', 'superseded', 'revoked', 'health-check'] as const)(
+    "after the loss '%s', since a successor may already lead",
+    async (reason) => {
+      const lost = Promise.resolve(reason)
+      const warden = running(lost)
+      await lost
+      const { deadline } = warden.heard.findLast((message) => 'deadline' in message)!
+      expect(remainingUntil(deadline)).toBeLessThanOrEqual(0)
+    },
+  )
+
+  test('before it kills a warden that has been silent for a lease', async () => {
+    const warden = running(new Promise(() => undefined))
+    warden.silentMs = () => leaseMs + 1
+    warden.kill = vi.fn<() => undefined>()
+    await expect.poll(() => warden.kill).toHaveBeenCalled()
+  })
+})
