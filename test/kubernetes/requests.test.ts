@@ -1,6 +1,19 @@
 /** The requests of a leader to the API server, and its reactions to the answers. */
 import { describe, it } from 'vitest'
+import type { FakeApiServer } from './fake-api-server.ts'
 import { patient, quick, steadyStage } from './stage.ts'
+
+/** Refuses renewals with conflicts, and resolves when the leader pauses before its next attempt. */
+function contest(api: FakeApiServer): Promise<void> {
+  return new Promise((resolve) => {
+    let conflicts = 0
+    api.fault = ({ method }) => {
+      if (method !== 'PUT' || conflicts === 3) return undefined
+      if (++conflicts === 3) resolve()
+      return { is: 'refused', status: 409 }
+    }
+  })
+}
 
 describe.concurrent('the requests of a leader', () => {
   it('are one GET and one POST, then one PUT per renewal', async ({ expect, onTestFinished }) => {
@@ -27,18 +40,27 @@ describe.concurrent('the requests of a leader', () => {
     const { token, signal } = await leader.election('a').campaign()
     const renewedAt = () => api.object('billing')?.spec?.['renewTime']
     const before = renewedAt()
-    // After the second conflict the leader pauses.
-    await new Promise<void>((resolve) => {
-      let conflicts = 0
-      api.fault = ({ method }) => {
-        if (method !== 'PUT' || conflicts === 3) return undefined
-        if (++conflicts === 3) resolve()
-        return { is: 'refused', status: 409 }
-      }
-    })
+    await contest(api)
     await leader.memo.write('billing', { from: null, to: 'ticks', token }, { signal })
     expect(renewedAt()).not.toBe(before)
     expect(await leader.memo.read('billing', { signal })).toBe('ticks')
+  })
+
+  it('do not replace a memo that has changed while its writer waited', async ({ expect, onTestFinished }) => {
+    const { api, process } = await steadyStage(onTestFinished)
+    const leader = process(quick)
+    const { token, signal } = await leader.election('a').campaign()
+    await contest(api)
+    api.fault = ({ method }) => {
+      if (method !== 'PUT') return undefined
+      const lease = api.object('billing')!
+      const annotations = { ...lease.metadata?.annotations, 'mandate.dev/memo': 'newer' }
+      api.force('billing', { ...lease, metadata: { ...lease.metadata, annotations } })
+      api.fault = () => undefined
+      return undefined
+    }
+    await leader.memo.write('billing', { from: null, to: 'late', token }, { signal })
+    expect(await leader.memo.read('billing', { signal })).toBe('newer')
   })
 
   it('keep the token readable if a schedule writes before the first renewal', async ({

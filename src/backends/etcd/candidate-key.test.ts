@@ -29,6 +29,7 @@ interface Transaction {
 async function candidate(ahead: readonly KeyValue[]) {
   const clock = manualClock()
   let watch!: WatchEvents
+  let queue = [...ahead, own]
   const removals: string[][] = []
   /** When false, a transaction that touches the successor's key fails, as if that key were gone. */
   let hasSuccessor = true
@@ -36,7 +37,7 @@ async function candidate(ahead: readonly KeyValue[]) {
     const steps = success.map(({ request }) => request.case)
     const isJoin = steps.includes('range')
     if (!isJoin) removals.push(steps)
-    const response = { case: 'range', value: { kvs: [...ahead, own] } }
+    const response = { case: 'range', value: { kvs: queue } }
     const removed = { response: { case: 'deleteRange', value: { deleted: 1n } } }
     return Promise.resolve({
       succeeded: isJoin || compare.length === 1 || hasSuccessor,
@@ -44,15 +45,17 @@ async function candidate(ahead: readonly KeyValue[]) {
       responses: isJoin ? [{}, { response }] : [removed],
     })
   }
-  const ask = <T>(request: (api: EtcdApi) => T): T => request({ kv: { txn } } as unknown as EtcdApi)
+  const range = async () => ({ kvs: queue })
+  const ask = <T>(request: (api: EtcdApi) => T): T => request({ kv: { txn, range } } as unknown as EtcdApi)
   const cluster = { clock, call: vi.fn<typeof ask>(ask), read: ask, pause: (ms: number) => pause(clock, ms) }
   const hub = { watch: (_target: unknown, on: WatchEvents) => ((watch = on), { close: () => undefined }) }
+  const lost = vi.fn<Claim['lost']>()
   const claim = {
     election: 'x',
     metadata: {},
     signal: new AbortController().signal,
     waiting: () => undefined,
-    lost: () => undefined,
+    lost,
   } as unknown as Claim
   const key = new CandidateKey(claim, {
     ...({ cluster, hub, timeoutMs: 5000 } as unknown as KeyRangeOptions),
@@ -70,9 +73,16 @@ async function candidate(ahead: readonly KeyValue[]) {
     cluster,
     key,
     removals,
+    lost,
     leads: () => isLeading,
     event: async (...events: readonly KeyEvent[]) => {
       watch.events(events)
+      await clock.advanceAsync(0)
+    },
+    /** The watch has missed events, and the next read finds these keys. */
+    reread: async (...keys: readonly KeyValue[]) => {
+      queue = [...keys]
+      watch.missed()
       await clock.advanceAsync(0)
     },
     loseSuccessor: () => void (hasSuccessor = false),
@@ -101,6 +111,25 @@ it('gives a leader whose key was deleted time to notice', async () => {
   expect(leads()).toBe(false)
   await clock.advanceAsync(1)
   expect(leads()).toBe(true)
+})
+
+it('does not spare its successor that time if it leaves meanwhile', async () => {
+  const { key, removals, event } = await candidate([leader])
+  await event(put(keyValue('x/next', 6n)), gone(leader))
+  await key.withdraw()
+  expect(removals).toEqual([['deleteRange']])
+})
+
+it.each([
+  ['its key was deleted and created again', [keyValue('x/own', 9n)]],
+  ['another program has written its key without the lease', [{ ...own, lease: 0n }]],
+  ['a restore has brought back the key of an earlier leader', [leader, own]],
+])('loses if %s', async (_, keys) => {
+  const { lost, reread } = await candidate([])
+  await reread(own)
+  expect(lost).not.toHaveBeenCalled()
+  await reread(...keys)
+  expect(lost).toHaveBeenCalledOnce()
 })
 
 it("touches its successor's key when it resigns", async () => {

@@ -5,7 +5,7 @@ import { pause } from '../../waiting/pause.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { StoreHistory } from '../../runtime/store-history.ts'
-import { CALLS_MAX, EtcdCluster, type Endpoint } from './cluster.ts'
+import { CALLS_MAX, EtcdCluster, SETTLE_MS, type Endpoint } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
 import { withdraw } from './requests.ts'
 import { EtcdSession, type EtcdSessionOptions } from './session.ts'
@@ -59,6 +59,35 @@ describe('a call', () => {
     await clock.advanceAsync(1000)
     await refused
     expect(drops()).toBe(1)
+  })
+})
+
+describe('a renewal', () => {
+  /** A session whose renewals get these answers in turn, after another answer has shown the Raft term 8. */
+  function renewing(...answers: readonly { readonly TTL: bigint; readonly raftTerm: bigint }[]) {
+    const { clock, cluster, endpoints } = stage(2)
+    const replies = answers.map(({ TTL, raftTerm }) => ({ TTL, header: { raftTerm } }))
+    const leaseKeepAlive = () => Readable.from(replies.splice(0, 1))
+    for (const { api } of endpoints) Object.assign(api, { lease: { leaseKeepAlive } })
+    cluster.heard({ clusterId: 1n, raftTerm: 8n })
+    const session = new EtcdSession({ cluster, lease: 1n, grantedMs: 5000 } as EtcdSessionOptions)
+    return { clock, cluster, renewal: session.renew({}) }
+  }
+
+  it('that a deposed server confirms does not hide the expiry of the lease', async () => {
+    const { renewal } = renewing({ TTL: 5n, raftTerm: 7n }, { TTL: 0n, raftTerm: 8n })
+    expect(await renewal).toBeUndefined()
+  })
+
+  it("that finds no lease delays the next session, because a live leader's may have ended too", async () => {
+    const { clock, cluster, renewal } = renewing({ TTL: 0n, raftTerm: 8n })
+    await renewal
+    const settled = vi.fn<() => void>()
+    void cluster.settled(undefined).then(settled)
+    await clock.advanceAsync(SETTLE_MS - 1)
+    expect(settled).not.toHaveBeenCalled()
+    await clock.advanceAsync(1)
+    expect(settled).toHaveBeenCalled()
   })
 })
 
@@ -174,6 +203,14 @@ describe('a call without a password', () => {
     const called = cluster.call(refusals('etcdserver: user name is empty'), { withinMs: 500 })
     await expect(called).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
   })
+})
+
+it('refuses an answer from another cluster, whose leases and revisions mean nothing here', () => {
+  const { cluster } = stage()
+  cluster.heard({ clusterId: 1n, raftTerm: 8n })
+  expect(() => cluster.heard({ clusterId: 2n, raftTerm: 8n })).toThrow(
+    expect.objectContaining({ code: 'CLUSTER_MISMATCH' }),
+  )
 })
 
 it("reports once that the store's revision has gone backwards", async () => {

@@ -2,7 +2,7 @@
 import { expect, it } from 'vitest'
 import type { CallContext } from './cluster.ts'
 import type { EtcdApi } from './grpc.ts'
-import { replaceValue } from './requests.ts'
+import { queueOf, replaceValue } from './requests.ts'
 
 const key = 'billing/a1'
 const lease = 7n
@@ -56,4 +56,14 @@ it('the key of another candidate stays unchanged', async () => {
   kv.modRevision = 9n
   expect(await carryOut(9n, '1')).toEqual({ is: 'gone' })
   expect(text()).toBe('0')
+})
+
+it('a lagging member does not answer a read with its own old state', async () => {
+  // etcd asks a quorum unless the read is `serializable`.
+  const range = async ({ serializable = false }) => ({
+    header: { revision: serializable ? 5n : 9n },
+    kvs: [],
+  })
+  const api = { kv: { range } } as unknown as EtcdApi
+  expect((await queueOf({ key, isPrefix: false })(api, {} as CallContext)).at).toBe(9n)
 })

@@ -135,6 +135,21 @@ it("reports missed events if the store's revision has gone backwards", async () 
   hub.close()
 })
 
+it('delivers a deletion once, and reports missed events after a compaction', async () => {
+  const { clock, streams, hub } = stage()
+  const { told, on } = listener()
+  hub.watch(target('a/1'), on)
+  await clock.advanceAsync(0)
+  const olderPut = { type: 0, kv: { modRevision: 6n } } as unknown as typeof deletion
+  streams[0]?.tell({ created: true })
+  streams[0]?.tell({ events: [deletion] })
+  streams[0]?.tell({ events: [olderPut, deletion] })
+  streams[0]?.tell({ canceled: true, compactRevision: 20n })
+  await clock.advanceAsync(0)
+  expect(told).toEqual(['deleted', 'missed'])
+  hub.close()
+})
+
 describe('a watch that is refused at once, in an answer without a watch id', () => {
   it('is requested again on a new stream with a new login if the auth token had expired', async () => {
     const { clock, streams, failures, hub } = stage()

@@ -451,6 +451,14 @@ describe('Raft §7: log compaction', () => {
     expect(receive(raft, 'c', refusal)).toContainEqual(snapshot)
     expect(step(raft, { type: 'propose', data: ['x'] })).not.toContainEqual(snapshot)
   })
+
+  it('a late snapshot does not take a follower back behind the entries that it has committed', () => {
+    const raft = follower({ terms: [1, 1, 1] })
+    receive(raft, 'b', heartbeat(1, 3))
+    const effects = receive(raft, 'b', { type: 'snapshot', term: 1, index: 2, lastTerm: 1 })
+    expect(effects.map(({ type }) => type)).not.toContain('restore')
+    expect([termsOf(raft), raft.commitIndex]).toEqual([[1, 1, 1], 3])
+  })
 })
 
 describe('Raft §8: clients', () => {

@@ -48,6 +48,19 @@ describe('a proposer', () => {
     expect(cluster.isHeld('p')).toBe(false)
   })
 
+  it('does not count an acceptance of an earlier acquisition, which it has released', () => {
+    const cluster = unanswered()
+    for (const name of ['a', 'b'] as const) cluster.reply('p', name, promise)
+    cluster.leave('p')
+    cluster.campaign('p')
+    const { ballot = 0 } = cluster.roundOf('p') ?? {}
+    for (const name of ['a', 'b'] as const) cluster.reply('p', name, { ...promise, ballot })
+    for (const name of ['a', 'b'] as const) cluster.reply('p', name, accepted)
+    expect(cluster.isHeld('p')).toBe(false)
+    for (const name of ['a', 'b'] as const) cluster.reply('p', name, { ...accepted, ballot })
+    expect(cluster.isHeld('p')).toBe(true)
+  })
+
   it('does not count an acceptance of an earlier support epoch', () => {
     const cluster = unanswered()
     for (const name of ['a', 'b'] as const) cluster.reply('p', name, promise)

@@ -1,0 +1,85 @@
+/** Tests a candidacy whose znode is deleted at an awkward moment. `test/servers/zookeeper` has tests with a real server. */
+import { expect, it, vi } from 'vitest'
+import { ZooKeeperError } from '../../clients/zookeeper/error-codes.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { manualClock } from '../../testing/manual-clock.ts'
+import { seededRandom } from '../../testing/seeded-random.ts'
+import { ZooKeeperCandidacy } from './candidacy.ts'
+import { dialects } from './dialects.ts'
+import type { ZooKeeperHost } from './host.ts'
+
+const dialect = dialects['curator-latch']
+const successor = `${dialect.prefix('0'.repeat(32))}0000000002`
+
+/** The first candidate of an election, with a server that answers in order. */
+function candidate() {
+  const clock = manualClock()
+  let children: readonly string[] = []
+  const watchers: ((event: { type: 'deleted' }) => void)[] = []
+  const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+  /** An operator deletes the candidate's znode, and the next candidate becomes the leader. */
+  const replace = (): void => void (children = [successor])
+  const client = {
+    timeoutMs: 10_000,
+    chroot: '',
+    create: async (prefix: string) => {
+      const path = `${prefix}0000000001`
+      children = [nameOf(path)]
+      return { path, stat: { czxid: 5n } }
+    },
+    sync: async (): Promise<void> => undefined,
+    getData: async (path: string, watcher: (event: { type: 'deleted' }) => void) => {
+      if (!children.includes(nameOf(path))) throw new ZooKeeperError('NONODE', path)
+      watchers.push(watcher)
+      return { data: Buffer.from('a') }
+    },
+    getChildren: async () => ({ children }),
+  }
+  const prove = vi.fn<ZooKeeperHost['prove']>()
+  const env = { clock, random: seededRandom(1) }
+  const host = { client, env, dialect, prove, tokenBase: 0n, candidateId: 'a' } as unknown as ZooKeeperHost
+  const lost = vi.fn<Claim['lost']>()
+  const claim = {
+    election: 'job',
+    metadata: {},
+    signal: new AbortController().signal,
+    lost,
+  } as unknown as Claim
+  return { clock, client, watchers, replace, lost, prove, candidacy: new ZooKeeperCandidacy(claim, host) }
+}
+
+it('a leader loses when its watch reports the deletion of its znode', async () => {
+  const { watchers, replace, lost, candidacy } = candidate()
+  await candidacy.acquire()
+  replace()
+  for (const watcher of watchers) watcher({ type: 'deleted' })
+  expect(lost).toHaveBeenCalledOnce()
+})
+
+it('a leader loses at its reconnect if its znode was deleted while it was disconnected', async () => {
+  const { clock, replace, lost, candidacy } = candidate()
+  expect(await candidacy.acquire()).toBe(5n)
+  replace()
+  candidacy.reattached()
+  await clock.advanceAsync(0)
+  expect(lost).toHaveBeenCalledOnce()
+})
+
+it('a candidate does not lead if its znode is deleted between two answers', async () => {
+  const { client, replace, candidacy } = candidate()
+  const { getChildren } = client
+  client.getChildren = () => (replace(), getChildren())
+  await expect(candidacy.acquire()).rejects.toThrow('znode is gone')
+})
+
+it('a candidate does not lead by a znode that only its lagging server still has', async () => {
+  const { client, replace, candidacy } = candidate()
+  client.sync = async () => replace()
+  await expect(candidacy.acquire()).rejects.toThrow('znode is gone')
+})
+
+it('a leader asks for renewals that a quorum has confirmed, since a deposed server answers the others', async () => {
+  const { prove, candidacy } = candidate()
+  await candidacy.acquire()
+  expect(prove).toHaveBeenLastCalledWith(candidacy, true)
+})
