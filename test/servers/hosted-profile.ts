@@ -5,11 +5,13 @@ import { expect, onTestFinished } from 'vitest'
 import type { DatabaseOptions } from '../../src/backends/database/define-database.ts'
 import type { Backend } from '../../src/contract/backend.ts'
 import { createElection } from '../../src/election/election.ts'
+import { createJobs } from '../../src/jobs/index.ts'
 
 /** `open` makes the backend of one process, and `wipe` empties the store. */
 export async function playProfile(
   open: (options: DatabaseOptions) => Backend,
   wipe: () => Promise<unknown>,
+  { keepsSessions = false } = {},
 ): Promise<void> {
   const leaseMs = 4000
   const start = (id: string) => {
@@ -21,11 +23,14 @@ export async function playProfile(
     }
   }
   const [a, b] = [start('a'), start('b')]
+  const expectRecord = keepsSessions ? undefined : await runYearlyJob(start('d').backend)
   const first = await a.election.campaign()
   const next = b.election.campaign()
   await expect
-    .poll(() => b.backend.listElections!({}), { timeout: 20_000 })
-    .toMatchObject({ elections: [{ name: 'billing', leader: { id: 'a' }, waiting: ['b'] }] })
+    .poll(async () => (await b.backend.listElections!({})).elections.find(({ name }) => name === 'billing'), {
+      timeout: 20_000,
+    })
+    .toMatchObject({ leader: { id: 'a' }, waiting: ['b'] })
 
   await b.backend.requestHandover!({ election: 'billing', token: first.token, to: 'b' }, {})
   const second = await next
@@ -38,6 +43,17 @@ export async function playProfile(
   expect(performance.now() - wipedAtMs).toBeGreaterThan(leaseMs)
   expect(second.isValid()).toBe(false)
   expect(third.token).toBeGreaterThan(second.token)
+  await expectRecord?.()
+}
+
+/** Resolves with a check to call after the store was emptied: the idle replica has to write the job's record back. */
+export async function runYearlyJob(backend: Backend): Promise<() => Promise<void>> {
+  const jobs = createJobs({ name: 'jobs', backend, candidate: { id: 'idle' }, logger: false })
+  jobs.every('digest', 365 * 86_400_000, () => undefined)
+  const expectRecord = () =>
+    expect.poll(() => jobs.last('digest'), { timeout: 60_000 }).toMatchObject({ outcome: 'succeeded' })
+  await expectRecord()
+  return expectRecord
 }
 
 /** Starts a proxy that rewrites what clients send, and resolves with its address. */

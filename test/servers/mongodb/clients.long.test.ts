@@ -4,7 +4,7 @@ import { mongodb } from '../../../src/backends/mongodb.ts'
 import { mongodbFacts } from '../../../src/backends/mongodb/facts.ts'
 import { MongodbTable } from '../../../src/backends/mongodb/table.ts'
 import { manualClock } from '../../../src/testing/manual-clock.ts'
-import { playProfile } from '../hosted-profile.ts'
+import { playProfile, runYearlyJob } from '../hosted-profile.ts'
 import { MongoServers } from '../mongodb.ts'
 import { call, sessionIn, tableEnv } from '../table-rules.ts'
 import { candidate } from './candidate.ts'
@@ -128,7 +128,17 @@ it('lists and transfers an election, and waits for a lease after its collection 
   playProfile(
     (options) => mongodb({ database: server.url, prefix: 'operated', ...options }),
     () => newClient().db().collection('operated_election').deleteMany(),
+    { keepsSessions: true },
   ))
+
+it('an idle job writes its record back after the database was dropped', async () => {
+  const database = newClient().db('dropped_jobs')
+  const backend = mongodb({ database, leaseMs: 4000, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  const expectRecord = await runYearlyJob(backend)
+  await database.dropDatabase()
+  await expectRecord()
+})
 
 it('elects again after the database was dropped', async () => {
   const options = { database: newClient().db('dropped'), leaseMs: 4000 }
