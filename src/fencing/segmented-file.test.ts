@@ -8,11 +8,12 @@ import {
   truncateSync,
   writeFileSync,
 } from 'node:fs'
+import { open, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
 import fc from 'fast-check'
-import { afterEach, beforeEach, describe, expect, it } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { segmentFolder } from './segment-folder.ts'
 import { decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
 import { segmentedFile } from './segmented-file.ts'
@@ -481,4 +482,37 @@ it('yields to the event loop while it decodes a long segment', async () => {
   let hasTurned = false
   setImmediate(() => (hasTurned = true))
   expect([(await decodeSegment(bytes, 1n))?.lines.length, hasTurned]).toEqual([100, true])
+})
+
+describe('a leader on a failing disk', () => {
+  /** Makes the flushes of this file or directory fail. */
+  async function failFlushes(path: string): Promise<void> {
+    const handle = await open(path)
+    const { ino } = await handle.stat()
+    await handle.close()
+    for (const method of ['sync', 'datasync'] as const) {
+      const flush = vi.spyOn(Object.getPrototypeOf(handle) as FileHandle, method)
+      onTestFinished(() => flush.mockRestore())
+      flush.mockImplementation(async function (this: FileHandle) {
+        if ((await this.stat()).ino === ino) throw new Error('I/O error')
+      })
+    }
+  }
+
+  it('gets no confirmation if a line cannot be flushed', async () => {
+    const writer = await opened(3n)
+    await failFlushes(pathOf(3n))
+    await expect(writer.append('one')).rejects.toThrow('I/O error')
+  })
+
+  it("must flush its predecessor's lines before it seals them", async () => {
+    await opened(3n)
+    await failFlushes(pathOf(3n))
+    await expect(opened(7n)).rejects.toThrow('I/O error')
+  })
+
+  it('must flush the name of its segment, which keeps older tokens out', async () => {
+    await failFlushes(folder)
+    await expect(opened(3n)).rejects.toThrow('I/O error')
+  })
 })

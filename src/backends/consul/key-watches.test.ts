@@ -99,3 +99,18 @@ it('reports once that the reads of a key keep failing', async () => {
   expect(reports).toEqual([expect.stringContaining('HTTP 429')])
   watches.close()
 })
+
+it('starts over if the index has gone backwards, so that a leader misses no change after a restore', async () => {
+  const { api, clock, follow, watches } = stage(true)
+  const indexes = [100n, 40n, 40n]
+  const waitedFor: bigint[] = []
+  api.watchKeys = ({ after }) => {
+    waitedFor.push(after)
+    const index = indexes.shift()
+    return index === undefined ? new Promise(() => undefined) : Promise.resolve({ entries: [], index })
+  }
+  follow(1)
+  await clock.advanceAsync(1)
+  expect(waitedFor).toEqual([0n, 100n, 0n, 40n])
+  watches.close()
+})

@@ -48,7 +48,9 @@ async function candidate(ahead: readonly KeyValue[]) {
   const range = async () => ({ kvs: queue })
   const ask = <T>(request: (api: EtcdApi) => T): T => request({ kv: { txn, range } } as unknown as EtcdApi)
   const cluster = { clock, call: vi.fn<typeof ask>(ask), read: ask, pause: (ms: number) => pause(clock, ms) }
-  const hub = { watch: (_target: unknown, on: WatchEvents) => ((watch = on), { close: () => undefined }) }
+  const hub = {
+    watch: vi.fn((_target: unknown, on: WatchEvents) => ((watch = on), { close: () => undefined })),
+  }
   const lost = vi.fn<Claim['lost']>()
   const claim = {
     election: 'x',
@@ -71,6 +73,7 @@ async function candidate(ahead: readonly KeyValue[]) {
   return {
     clock,
     cluster,
+    hub,
     key,
     removals,
     lost,
@@ -95,6 +98,11 @@ const leader = keyValue('x/leader', 3n)
 
 it('leads at once if no key is ahead of it', async () => {
   expect((await candidate([])).leads()).toBe(true)
+})
+
+it('watches from the revision after the one that it has read, so that it misses no deletion', async () => {
+  const { hub } = await candidate([])
+  expect(hub.watch.mock.calls[0]?.[0]).toMatchObject({ fromRevision: own.createRevision + 1n })
 })
 
 it("leads at once if the previous leader touched this candidate's key as it resigned", async () => {
