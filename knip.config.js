@@ -12,6 +12,7 @@ export default {
     'examples/*/*.{js,ts}',
     'playground/{main,dashboard}.tsx',
     'test/chaos/main.ts',
+    'test/upgrade/replica.ts',
     'scripts/matrix/other-runtime.mjs',
     'scripts/newest.mjs',
     'scripts/newest/checks.mjs',

@@ -71,7 +71,11 @@ export default defineConfig({
         test: {
           name: 'long',
           include: long,
-          exclude: ['**/node_modules/**', ...absent.map((name) => `test/servers/${name}/**`)],
+          exclude: [
+            '**/node_modules/**',
+            ...absent.map((name) => `test/servers/${name}/**`),
+            ...(['postgres', 'redis'].some((name) => absent.includes(name)) ? ['test/upgrade/**'] : []),
+          ],
         },
       },
       ...otherServers().map(({ name, insteadOf }) => ({

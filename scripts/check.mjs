@@ -1,5 +1,6 @@
 // `npm run check -- [STEP …]`: runs the named steps of CI, or all that a push has to pass, and fails if one has failed.
-// With `--install` it only installs the Debian packages and fetches the servers that these steps need.
+// With `--install` it only installs the Debian packages, and fetches the servers and the history that these steps need.
+import { hasHistory, NO_HISTORY } from './check/history.mjs'
 import { install } from './check/install.mjs'
 import { isRoot, runSteps } from './check/run.mjs'
 import { nightlySteps, pushSteps } from './check/steps.mjs'
@@ -11,7 +12,7 @@ const FAILURES_SHOWN = 3
 const namesOf = (steps) => steps.map(({ name }) => name)
 const minutes = (ms) => `${Math.floor(ms / 60_000)}:${String(Math.floor(ms / 1000) % 60).padStart(2, '0')}`
 
-function printSummary(results) {
+function printSummary(results, leftOut) {
   const files = results.flatMap((result) => result.files ?? [])
   const slowest = files.toSorted((a, b) => b.ms - a.ms).slice(0, SLOWEST_SHOWN)
   if (slowest.length > 0) console.log('\n=== slowest files')
@@ -19,6 +20,7 @@ function printSummary(results) {
   console.log('\n=== summary')
   for (const { name, ok, ms, note } of results)
     console.log(`${ok ? 'ok  ' : 'FAIL'} ${minutes(ms).padStart(6)}  ${name}${note ? ` (${note})` : ''}`)
+  for (const { name } of leftOut) console.log(`NOT RUN      ${name} (${NO_HISTORY})`)
   console.log(`     ${minutes(performance.now()).padStart(6)}  in all`)
   for (const { path, failed, failures, unexcused } of files) {
     if (failed > 0) console.log(`failed: ${path}`)
@@ -33,7 +35,8 @@ function printSummary(results) {
         !ok && !name.startsWith(' ') && own.every(({ failed }) => failed === 0),
     )
     .map(() => ({ passed: 0, failed: 1, skipped: 0 }))
-  if (files.length + otherFailures.length > 0) console.log(lastLine([...files, ...otherFailures]))
+  const counts = [...files, ...otherFailures, ...leftOut.map(() => ({ passed: 0, failed: 0, skipped: 1 }))]
+  if (counts.length > 0) console.log(lastLine(counts))
 }
 
 async function main(args) {
@@ -51,8 +54,10 @@ async function main(args) {
       ? all.filter(({ name }) => names.includes(name))
       : pushSteps.filter(({ needsRoot }) => isRoot || !needsRoot)
   if (args.includes('--install')) return install(steps) ? 0 : 1
-  const results = await runSteps(steps)
-  printSummary(results)
+  // A copy of the sources can check all the rest. The workflows name each step, so there a missing history fails.
+  const leftOut = names.length > 0 || hasHistory() ? [] : steps.filter(({ needsHistory }) => needsHistory)
+  const results = await runSteps(steps.filter((step) => !leftOut.includes(step)))
+  printSummary(results, leftOut)
   return results.every(({ ok }) => ok) ? 0 : 1
 }
 

@@ -43,14 +43,14 @@ function pagesOf(root) {
 
 /**
  * Writes one module a snippet and a tsconfig.json into `folder`, inside the repository; returns how many snippets.
- * A module's line numbers are those of its page.
+ * A module's line numbers are those of its page. `manual` is the tree with the pages, such as an earlier release.
  */
-export function writeSnippetProject(root, folder) {
+export function writeSnippetProject(root, folder, manual = root) {
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder, { recursive: true })
   let count = 0
-  for (const page of pagesOf(root)) {
-    for (const { line, prelude, lines } of snippetsOf(readFileSync(join(root, page), 'utf8'))) {
+  for (const page of pagesOf(manual)) {
+    for (const { line, prelude, lines } of snippetsOf(readFileSync(join(manual, page), 'utf8'))) {
       const name = `${page.replaceAll(/[^\w.-]/g, '_')}.line-${line}.ts`
       const text = `${'\n'.repeat(line - 1)}${prelude}; export {};\n${lines.join('\n')}\n`
       writeFileSync(join(folder, name), text)

@@ -46,9 +46,11 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        step: [processes, postgres, redis, mysql, mongodb, etcd, consul, zookeeper, kubernetes, root]
+        step: [processes, postgres, redis, mysql, mongodb, etcd, consul, zookeeper, kubernetes, upgrade, root]
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: ${{ matrix.step == 'upgrade' && '0' || '1' }} # It builds earlier releases.
       - uses: ./.github/actions/check
         with:
           step: ${{ matrix.step }}

@@ -37,6 +37,7 @@ jobs:
           [
             slow,
             incidents,
+            upgrade-all,
             maintenance,
             mutants,
             chaos,
@@ -50,6 +51,8 @@ jobs:
           ]
     steps:
       - uses: actions/checkout@v5
+        with:
+          fetch-depth: ${{ matrix.step == 'upgrade-all' && '0' || '1' }} # It builds earlier releases.
       - if: matrix.step == 'client-go'
         uses: actions/setup-go@v6
         with:

@@ -1,5 +1,6 @@
 // Installs what steps need. It uses no npm package, so it can run beside `npm ci`.
 import { spawnSync } from 'node:child_process'
+import { fetchHistory, NO_HISTORY } from './history.mjs'
 import { root } from './steps.mjs'
 
 const succeeds = (file, ...args) => spawnSync(file, args, { cwd: root, stdio: 'inherit' }).status === 0
@@ -21,5 +22,7 @@ export function install(steps) {
   if (!hasPackages) console.error(`These Debian packages could not be installed: ${missing.join(' ')}`)
   const servers = all('servers')
   const hasServers = servers.length === 0 || succeeds(process.execPath, 'scripts/servers.mjs', ...servers)
-  return hasPackages && hasServers
+  const hasCommits = !steps.some(({ needsHistory }) => needsHistory) || fetchHistory()
+  if (!hasCommits) console.error(NO_HISTORY)
+  return hasPackages && hasServers && hasCommits
 }

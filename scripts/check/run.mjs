@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { findServer } from '../servers.mjs'
 import { onPath } from '../servers/on-path.mjs'
+import { hasHistory, NO_HISTORY } from './history.mjs'
 import { root } from './steps.mjs'
 
 /**
@@ -47,8 +48,9 @@ function allowedSkips(steps) {
 }
 
 /** @param {Step} step */
-function whyNotRunnable({ name, servers = [], needsRoot = false }) {
+function whyNotRunnable({ name, servers = [], needsRoot = false, needsHistory = false }) {
   if (needsRoot && !isRoot) return 'needs root'
+  if (needsHistory && !hasHistory()) return NO_HISTORY
   const missing = servers.filter((server) => findServer(server) === undefined)
   if (missing.length === 0) return undefined
   return `missing: ${missing.join(', ')}; run \`npm run check -- --install ${name}\``

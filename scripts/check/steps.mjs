@@ -10,6 +10,7 @@ import { join, resolve } from 'node:path'
  * @property {readonly string[]} [servers] by their names in `npm run servers`
  * @property {readonly string[]} [packages] the Debian packages that it needs
  * @property {boolean} [needsRoot]
+ * @property {boolean} [needsHistory] it builds earlier releases from their commits
  * @property {boolean} [isIdle] it has no time limits, so it can use the idle time of the long tests
  */
 
@@ -69,6 +70,7 @@ const isSlow = (path) => SLOW.some((pattern) => pattern.test(path))
 const isMaintenance = (path) => path.endsWith('/routine-maintenance.long.test.ts')
 const serverOf = (path) => /^test\/servers\/([^/]+)\//.exec(path)?.[1]
 const isSimulated = (path) => /^(src|simulator)\/|^test\/jobs\//.test(path)
+const isUpgrade = (path) => path.startsWith('test/upgrade/')
 const longTests = (belongs) => () =>
   longFiles.filter(
     (path) => !isSlow(path) && !isMaintenance(path) && !PLATFORM.includes(path) && belongs(path),
@@ -83,6 +85,8 @@ const vitest = (...args) => node('node_modules/vitest/vitest.mjs', 'run', ...arg
 /** Each run plays other seeds, and prints the command that repeats a violation. */
 const firstSeed = String(Math.floor(Math.random() * 1e9))
 
+const FOR_UPGRADES = { servers: ['postgres', 'redis'], packages: ['postgresql'], needsHistory: true }
+
 /** What every push has to pass. @type {readonly Step[]} */
 export const pushSteps = [
   { name: 'quick', commands: [['npm', 'test']], packages: ['openssl'] },
@@ -91,7 +95,7 @@ export const pushSteps = [
   { name: 'simulated', tests: longTests(isSimulated) },
   {
     name: 'processes',
-    tests: longTests((path) => !isSimulated(path) && serverOf(path) === undefined),
+    tests: longTests((path) => !isSimulated(path) && !isUpgrade(path) && serverOf(path) === undefined),
     packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'openssl', 'prometheus'],
   },
   ...Object.entries(STORES).map(([name, { servers, packages = [] }]) => ({
@@ -100,6 +104,7 @@ export const pushSteps = [
     servers,
     packages: ['openssl', ...packages],
   })),
+  { name: 'upgrade', tests: longTests(isUpgrade), ...FOR_UPGRADES },
   {
     name: 'root',
     tests: testsThatNeed('root'),
@@ -135,6 +140,18 @@ export const nightlySteps = [
     tests: () => longFiles.filter(isMaintenance),
     servers: ['consul', 'etcd', 'mongodb', 'redis', 'zookeeper'],
     packages: ['default-jdk-headless'],
+  },
+  {
+    name: 'upgrade-all',
+    commands: [
+      [
+        'env',
+        'MANDATE_RELEASES=all',
+        'VITEST_MAX_WORKERS=2',
+        ...vitest('--project', 'long', 'test/upgrade/'),
+      ],
+    ],
+    ...FOR_UPGRADES,
   },
   {
     name: 'demos',

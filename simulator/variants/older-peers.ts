@@ -1,6 +1,6 @@
 /**
  * In some plans of Raft, peers begin as release 0.1.0 and are upgraded at a restart. Such a peer runs today's code
- * behind the older handshake and wire. `test/cli/rolling-upgrade.long.test.ts` runs the real release.
+ * behind the older handshake and wire. `test/upgrade/first-release.long.test.ts` runs the real release.
  */
 import type { Membership } from '../../src/embedded/cluster/membership/membership.ts'
 import type { Wire } from '../../src/embedded/cluster/wire/wire.ts'

@@ -18,6 +18,10 @@ runs:
       uses: mamba-org/setup-micromamba@v2
       with:
         init-shell: none
+    # In a container the checkout belongs to another user, so git would refuse to read it.
+    - if: job.container.id
+      run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      shell: bash
     - run: .ci/run "$STEP"
       shell: bash
       env:

@@ -1,23 +1,12 @@
-/** A rolling upgrade from release 0.1.0. The fixture is its package, without what only its own tests and types need. */
-import { execFileSync } from 'node:child_process'
-import { mkdirSync, rmSync, symlinkSync } from 'node:fs'
+/** A rolling upgrade of Raft peers from 0.1.0, whose protocol lacks much that later releases send. */
+import { rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
 import { version } from '../../src/version.ts'
-import { Cluster, peerIds, type PeerId } from './cluster.ts'
-import { test } from './staged.ts'
-
-const fileOf = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
-
-/** Gives the file to run. */
-function installRelease(folder: string): string {
-  mkdirSync(folder)
-  execFileSync('tar', ['-xzf', fileOf('fixtures/mandate-0.1.0.tgz'), '-C', folder])
-  symlinkSync(fileOf('../../node_modules'), join(folder, 'node_modules'))
-  return join(folder, 'bin/mandate.js')
-}
+import { Cluster, peerIds, type PeerId } from '../cli/cluster.ts'
+import { test } from '../cli/staged.ts'
+import { built } from './releases.ts'
 
 interface Leader {
   readonly id: string
@@ -45,7 +34,7 @@ test('peers of 0.1.0 are upgraded one by one, keep their folders, and can then l
     }
   }
 
-  stage.program = installRelease(join(stage.folder, 'release'))
+  stage.program = join((await built('0.1.0')).folder, 'bin/mandate.js')
   const runs = new Map(peerIds.map((id) => [id, start(id)]))
   stage.program = undefined
   const tokens = [BigInt((await leader()).token)]

@@ -1,0 +1,11 @@
+import { readFileSync } from 'node:fs'
+import { expect, it } from 'vitest'
+import { releaseCommits } from '../../scripts/check/history.mjs'
+import { version } from '../../src/version.ts'
+
+it("releases.json lists each release before the checkout's own version, the oldest first", () => {
+  const changelog = readFileSync(new URL('../../CHANGELOG.md', import.meta.url), 'utf8')
+  const isEarlier = (other: string): boolean => other.localeCompare(version, 'en', { numeric: true }) < 0
+  const released = changelog.match(/(?<=^## )\d+\.\d+\.\d+$/gm)?.toReversed()
+  expect(Object.keys(releaseCommits).filter(isEarlier)).toEqual(released?.filter(isEarlier))
+})

@@ -1,0 +1,65 @@
+/** The releases in `releases.json`, each built from its commit with the checkout's `node_modules`. */
+import { execFile } from 'node:child_process'
+import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { join } from 'node:path'
+import { promisify } from 'node:util'
+import { hasHistory, NO_HISTORY, releaseCommits } from '../../scripts/check/history.mjs'
+import { root } from '../../scripts/check/steps.mjs'
+
+const execute = promisify(execFile)
+const versions = Object.keys(releaseCommits)
+
+/** The previous release, or all with `MANDATE_RELEASES=all`. */
+export const testedVersions = process.env['MANDATE_RELEASES'] === 'all' ? versions : versions.slice(-1)
+
+/** The first release with each feature. `controls` came together with retries and the history of runs. */
+const SINCE = {
+  databases: '0.2.0',
+  snapshots: '0.2.0',
+  schedules: '0.2.0',
+  jobs: '0.3.0',
+  spreads: '0.3.0',
+  controls: '0.4.0',
+  dismissals: '0.5.0',
+  intervals: '0.6.0',
+}
+
+export function has(version: string, feature: keyof typeof SINCE): boolean {
+  return version.localeCompare(SINCE[feature], 'en', { numeric: true }) >= 0
+}
+
+/** A built package. */
+export interface Build {
+  readonly name: string
+  readonly folder: string
+}
+
+export const checkout: Build = { name: 'checkout', folder: root }
+
+/** Builds the release in `.cache/`, unless an earlier run has done so. */
+export async function built(version: string): Promise<Build> {
+  const commit = releaseCommits[version]
+  if (commit === undefined) throw new Error(`releases.json does not list ${version}`)
+  const cache = join(root, '.cache/releases')
+  const folder = join(cache, commit)
+  if (existsSync(folder)) return { name: version, folder }
+  if (!hasHistory()) throw new Error(NO_HISTORY)
+  mkdirSync(cache, { recursive: true })
+  const cwd = mkdtempSync(join(cache, 'building-'))
+  try {
+    await execute('git', ['archive', '--output', join(cwd, 'source.tar'), commit], { cwd: root })
+    await execute('tar', ['-xf', 'source.tar'], { cwd })
+    rmSync(join(cwd, 'source.tar'))
+    symlinkSync('../../../node_modules', join(cwd, 'node_modules'))
+    await execute('npm', ['run', 'build'], { cwd }).catch((error: Error & { stdout: string }) => {
+      throw new Error(`${version} does not build: ${error.message}${error.stdout}`)
+    })
+    renameSync(cwd, folder)
+  } catch (error) {
+    // Another test file may have built it meanwhile.
+    if (!existsSync(folder)) throw error
+  } finally {
+    rmSync(cwd, { recursive: true, force: true })
+  }
+  return { name: version, folder }
+}

@@ -1,0 +1,169 @@
+/**
+ * One process of an application, on the package in a given folder. It carries out the commands of `Deployment`. It is
+ * compiled against the checkout's types, so the tests only ask for features that the release has.
+ */
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { pathToFileURL } from 'node:url'
+import type * as Core from '../../src/index.ts'
+import type * as JobsEntry from '../../src/jobs/index.ts'
+import type * as ScheduleEntry from '../../src/schedule/index.ts'
+import type * as SpreadEntry from '../../src/spread/index.ts'
+
+export interface Settings {
+  readonly id: string
+  readonly folder: string
+  readonly store: string
+  readonly options: object
+}
+
+/** A leadership that was valid `at` this time of the machine's monotonic clock. */
+export interface Claim {
+  /** `billing`, or a key of the spread. */
+  readonly subject: string
+  readonly election: string
+  readonly token: bigint
+  readonly scope: string
+  readonly at: number
+}
+
+export type Report =
+  | { readonly type: 'claims'; readonly claims: readonly Claim[] }
+  | { readonly type: 'leader'; readonly id: string | undefined }
+  | { readonly type: 'run'; readonly job: string; readonly tick: number; readonly attempt: number }
+  | { readonly type: 'failure'; readonly code: unknown; readonly message: string }
+  | { readonly type: 'answer'; readonly call: number; readonly value?: unknown; readonly error?: string }
+
+const { id, folder, store, options } = JSON.parse(process.argv[2] ?? '') as Settings
+const { version, exports } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as {
+  readonly version: string
+  readonly exports: Readonly<Record<string, { readonly default: string }>>
+}
+const load = <Entry>(entry: string) =>
+  import(pathToFileURL(join(folder, exports[entry]?.default ?? entry)).href) as Promise<Entry>
+const report = (message: Report): void => void process.send?.(message)
+const failed = (error: unknown): void =>
+  report({ type: 'failure', code: Reflect.get(Object(error), 'code'), message: String(error) })
+
+const { createElection, shutdownSignal } = await load<typeof Core>('.')
+const backends = await load<Record<string, (options: object) => Core.Backend>>(`./${store}`)
+const backend = backends[store]!({
+  ...options,
+  onBackgroundFailure: ({ error }: Core.BackgroundFailure) => failed(error),
+})
+// 0.1.0 logs nothing, and rejects the option.
+const common = { backend, candidate: { id }, ...(version !== '0.1.0' && { logger: false as const }) }
+const billing = createElection({ name: 'billing', ...common })
+const signal = shutdownSignal()
+let ofBilling: Core.Leadership | undefined
+let jobs: JobsEntry.Jobs
+let spread: SpreadEntry.Spread | undefined
+let keys: readonly string[] = []
+
+const untilAborted = (leadership: Pick<Core.Leadership, 'signal'>) =>
+  new Promise((resolve) => leadership.signal.addEventListener('abort', resolve))
+const reportRun = (job: string, { tick, attempt }: JobsEntry.JobRun): void =>
+  report({ type: 'run', job, tick: tick.getTime(), attempt })
+
+function claimOn(
+  subject: string,
+  leadership: Core.Leadership | SpreadEntry.KeyLeadership | undefined,
+): Claim[] {
+  const at = Number(process.hrtime.bigint()) / 1e6
+  if (leadership?.isValid() !== true) return []
+  const { electionName: election, token, tokenScope: scope } = leadership
+  return [{ subject, election, token, scope, at }]
+}
+
+const commands = {
+  lead(): void {
+    billing.lead((leadership) => untilAborted((ofBilling = leadership)), { signal }).catch(failed)
+    const observe = async (): Promise<void> => {
+      for await (const state of billing.observe({ signal }))
+        report({ type: 'leader', id: state.type === 'led' ? state.leader.id : undefined })
+    }
+    observe().catch(failed)
+  },
+  async spread(all: readonly string[]): Promise<void> {
+    const { createSpread } = await load<typeof SpreadEntry>('./spread')
+    spread = createSpread({ name: 'tenants', settleMs: 500, ...common })
+    spread.setKeys((keys = all))
+    spread.lead((_key, leadership) => untilAborted(leadership), { signal }).catch(failed)
+  },
+  /** Wins and resigns an election, which makes a Raft log grow. */
+  async churn(times: number): Promise<void> {
+    const candidate = { id, metadata: { text: 'x'.repeat(900) } }
+    const election = createElection({ name: 'churn', ...common, candidate })
+    for (let time = 0; time < times; time++) await (await election.campaign()).resign()
+    await election.close()
+  },
+  /** Whether the tick runs, with the scheduler that came before jobs. */
+  async runScheduled(tick: number): Promise<boolean> {
+    const entry = await load<typeof ScheduleEntry>('./schedule')
+    // oxlint-disable-next-line typescript/no-deprecated
+    const schedule = entry.createSchedule({ name: 'schedule', ...common })
+    while (schedule.leadership === undefined) await sleep(20)
+    const result = await schedule.run('report', tick, () => true)
+    await schedule.close()
+    return result === true
+  },
+  cron: (job: string, expression: string) => jobs.cron(job, expression, (run) => reportRun(job, run)),
+  every: (job: string, intervalMs: number) => jobs.every(job, intervalMs, (run) => reportRun(job, run)),
+  /** Resolves with the attempt that ran, if any. */
+  run: (job: string, tick: number, given?: JobsEntry.JobOptions) =>
+    jobs.run(job, tick, ({ attempt }) => attempt, given),
+  /** A retry is left to another replica. */
+  async fail(job: string, tick: number, message: string, given?: JobsEntry.JobOptions): Promise<void> {
+    const work = (): never => {
+      if (given?.retries !== undefined) void jobs.unschedule(job)
+      throw new Error(message)
+    }
+    await jobs.run(job, tick, work, given).catch(() => undefined)
+  },
+  /** Resolves when a run has begun that never ends by itself. */
+  hang: (job: string, tick: number) =>
+    new Promise<void>((begun, reject) => {
+      jobs.run(job, tick, (run) => (begun(), untilAborted(run))).catch(reject)
+    }),
+  control: (action: 'pause' | 'resume' | 'trigger' | 'cancel' | 'unschedule' | 'forget', job: string) =>
+    jobs[action](job),
+  last: (job: string) => jobs.last(job),
+}
+export type Commands = typeof commands
+
+export interface Call {
+  readonly call: number
+  readonly name: keyof Commands
+  readonly args: readonly unknown[]
+}
+
+async function answer({ call, name, args }: Call): Promise<void> {
+  try {
+    await started
+    report({ type: 'answer', call, value: await Reflect.apply(commands[name], undefined, args) })
+  } catch (error) {
+    report({ type: 'answer', call, error: String(error) })
+  }
+}
+
+async function start(): Promise<void> {
+  await backend.start()
+  if (!('./jobs' in exports)) return
+  const { createJobs } = await load<typeof JobsEntry>('./jobs')
+  jobs = createJobs({ name: 'jobs', ...common })
+}
+
+async function stop(): Promise<void> {
+  await Promise.all([billing.close(), jobs?.close(), spread?.close()])
+  await backend.close()
+  process.exit(0)
+}
+
+const started = start()
+process.on('message', (call: Call) => void answer(call)).on('disconnect', () => process.exit(1))
+signal.addEventListener('abort', () => void stop())
+setInterval(() => {
+  const ofKeys = keys.flatMap((key) => claimOn(key, spread?.leadershipOf(key)))
+  report({ type: 'claims', claims: [...claimOn('billing', ofBilling), ...ofKeys] })
+}, 50)

@@ -1,0 +1,142 @@
+/** Three replicas of a release are replaced one by one with the checkout, and then with that release again. */
+import { beforeAll, describe, it, type ExpectStatic } from 'vitest'
+import { verdictOn, type LeadershipRecord } from '../chaos/oracle.ts'
+import { peerIds, type PeerId } from '../cli/cluster.ts'
+import { Deployment, KEYS, leaseMs, SLOWLY, storesOf, YEARLY, type Replica } from './deployment.ts'
+import { built, checkout, has, testedVersions, type Build } from './releases.ts'
+
+class Rollout {
+  readonly #running = new Map<PeerId, Replica>()
+  readonly #deployment: Deployment
+  readonly #version: string
+  readonly #expect: ExpectStatic
+
+  constructor(deployment: Deployment, version: string, expect: ExpectStatic) {
+    this.#deployment = deployment
+    this.#version = version
+    this.#expect = expect
+  }
+
+  async start(build: Build, peer: PeerId): Promise<Replica> {
+    const replica = this.#deployment.start(build, peer)
+    this.#running.set(peer, replica)
+    await replica.call('lead')
+    if (has(this.#version, 'spreads')) await replica.call('spread', KEYS)
+    if (has(this.#version, 'jobs')) await replica.call('cron', 'cron', '* * * * * *')
+    if (has(this.#version, 'intervals')) await replica.call('every', 'interval', 1000)
+    return replica
+  }
+
+  /** The leader goes last, so that it has standbys of the other release, and one of them succeeds it. */
+  async replaceAll(build: Build, leaderSignal: 'SIGTERM' | 'SIGKILL'): Promise<void> {
+    const leader = await this.#settled()
+    const [first, second] = [...this.#running.values()].filter((replica) => replica !== leader)
+    const newcomer = await this.#replace(first!, 'SIGKILL', build)
+    await this.#shareJobs(leader, newcomer)
+    await this.#shareJobs(newcomer, leader)
+    await this.#replace(second!, 'SIGTERM', build)
+    await this.#replace(leader, leaderSignal, build)
+  }
+
+  async #replace(replica: Replica, signal: 'SIGTERM' | 'SIGKILL', build: Build): Promise<Replica> {
+    this.#expect(await replica.stop(signal)).toBe(signal === 'SIGTERM' ? 0 : signal)
+    const successor = await this.start(build, replica.peer)
+    await this.#settled()
+    return successor
+  }
+
+  /** Waits until all replicas agree on a leader, share the keys and run ticks. Resolves with that leader. */
+  async #settled(): Promise<Replica> {
+    const [expect, running] = [this.#expect, [...this.#running.values()]]
+    const subjectsOf = (replica: Replica) => replica.claims.map(({ subject }) => subject)
+    const leader = () => running.find((replica) => subjectsOf(replica).includes('billing'))
+    const seen = () => running.map((replica) => replica.reports('leader').at(-1)?.id ?? 'nobody')
+    await expect.poll(() => seen().filter((id) => id !== leader()?.id), SLOWLY).toEqual([])
+
+    // A standby that cannot read the other release's renewals would take over after one lease.
+    const claimedAt = () => Math.max(0, ...running.flatMap(({ claims }) => claims.map(({ at }) => at)))
+    await expect.poll(claimedAt, SLOWLY).toBeGreaterThan(claimedAt() + 1.25 * leaseMs)
+
+    if (has(this.#version, 'spreads')) {
+      const keys = () => running.map((replica) => subjectsOf(replica).filter((key) => KEYS.includes(key)))
+      const shares = () => ({
+        all: keys().flat().toSorted(),
+        isShared: keys().every((own) => own.length > 0),
+      })
+      await expect.poll(shares, SLOWLY).toEqual({ all: KEYS.toSorted(), isShared: true })
+    }
+    const since = Date.now()
+    const recent = () =>
+      running.flatMap((replica) => replica.reports('run')).filter(({ tick }) => tick > since)
+    const hasRun = (job: string) => expect.poll(() => recent().map((run) => run.job), SLOWLY).toContain(job)
+    if (has(this.#version, 'jobs')) await hasRun('cron')
+    if (has(this.#version, 'intervals')) await hasRun('interval')
+    await expect.poll(leader, SLOWLY).toBeDefined()
+    return leader()!
+  }
+
+  /** `reader` acts on what `writer`, which runs the other release, has stored. */
+  async #shareJobs(writer: Replica, reader: Replica): Promise<void> {
+    if (!has(this.#version, 'jobs')) return
+    const [expect, tick] = [this.#expect, Date.now()]
+    const jobOf = (name: string): string => `${name} by ${writer.id} for ${reader.id}`
+    const [ran, retried, triggered] = [jobOf('ran'), jobOf('retried'), jobOf('triggered')]
+    expect(await writer.call('run', ran, tick)).toBe(1)
+    expect(await reader.call('run', ran, tick)).toBeUndefined()
+    if (!has(this.#version, 'controls')) return
+
+    await writer.call('fail', retried, tick, 'try again', { retries: 1 })
+    expect(await reader.call('run', retried, tick, { retries: 1 })).toBe(2)
+
+    await reader.call('cron', triggered, YEARLY)
+    await expect.poll(() => writer.call('last', triggered), SLOWLY).toBeDefined()
+    await writer.call('control', 'pause', ran)
+    await writer.call('control', 'trigger', triggered)
+    await expect.poll(() => reader.reports('run').map(({ job }) => job), SLOWLY).toContain(triggered)
+    expect(await reader.call('run', ran, Date.now())).toBeUndefined()
+  }
+}
+
+/** For the election and each key, the spans in which replicas claimed to lead it. */
+function leadershipsOf(replicas: readonly Replica[], subject: string): LeadershipRecord[] {
+  return replicas.flatMap((replica, pid) => {
+    const spans = new Map<bigint, LeadershipRecord>()
+    const claims = replica.reports('claims').flatMap((report) => report.claims)
+    for (const { token, at } of claims.filter((claim) => claim.subject === subject))
+      spans.set(token, { id: replica.id, pid, token, from: spans.get(token)?.from ?? at, until: at })
+    return [...spans.values()]
+  })
+}
+
+describe.each(testedVersions)('replicas of %s and of the checkout', (version) => {
+  let release: Build
+  beforeAll(async () => void (release = await built(version)))
+
+  it.concurrent.for(storesOf(version))(
+    'share their work on %s through an upgrade and a rollback',
+    { timeout: 280_000 },
+    async (store, { expect, onTestFinished }) => {
+      const deployment = await Deployment.on(store)
+      onTestFinished(() => deployment.close())
+      const rollout = new Rollout(deployment, version, expect)
+      await Promise.all(peerIds.map((peer) => rollout.start(release, peer)))
+      await rollout.replaceAll(checkout, 'SIGTERM')
+      await rollout.replaceAll(release, 'SIGKILL')
+
+      const { replicas } = deployment
+      for (const subject of ['billing', ...KEYS])
+        expect(verdictOn(leadershipsOf(replicas, subject)), subject).toMatchObject({
+          overlapMs: 0,
+          tokenRegressions: 0,
+        })
+      const claims = replicas.flatMap((replica) => replica.reports('claims')).flatMap((each) => each.claims)
+      const scopes = claims.filter(({ subject }) => subject === 'billing').map(({ scope }) => scope)
+      expect(new Set(scopes).size).toBe(1)
+      const ticks = replicas
+        .flatMap((replica) => replica.reports('run'))
+        .map(({ job, tick }) => `${job} ${tick}`)
+      expect(ticks).toEqual([...new Set(ticks)])
+      expect(deployment.damage).toEqual([])
+    },
+  )
+})

@@ -1,0 +1,182 @@
+/** A release stores what it can and is killed. The checkout then has to open all of it, and go on from there. */
+import { statSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeAll, describe, it, type ExpectStatic } from 'vitest'
+import { peerIds } from '../cli/cluster.ts'
+import { Deployment, KEYS, SLOWLY, storesOf, YEARLY, type Replica, type Store } from './deployment.ts'
+import { built, checkout, has, testedVersions, type Build } from './releases.ts'
+
+const MINUTE_MS = 60_000
+const CENTURY_MS = 100 * 365 * 86_400_000
+
+interface Scene {
+  readonly expect: ExpectStatic
+  readonly deployment: Deployment
+  readonly store: Store
+  readonly release: Build
+  /** A replica of the release. */
+  readonly old: Replica
+  /** A tick of the recent past. */
+  readonly tick: number
+}
+
+/** Stores something with the release, and resolves with the check for a replica of the checkout. */
+type Story = (scene: Scene) => Promise<(replica: Replica) => Promise<void>>
+
+/** The check that these jobs read as they do now. Their records may gain fields. */
+async function recordsOf({ expect, old }: Scene, ...jobs: string[]): ReturnType<Story> {
+  const read = (replica: Replica) => Promise.all(jobs.map((job) => replica.call('last', job)))
+  const stored = await read(old)
+  expect(stored).not.toContain(undefined)
+  return async (replica) => expect(await read(replica)).toMatchObject(stored)
+}
+
+const schedules: Story = async ({ expect, old, tick }) => {
+  expect(await old.call('runScheduled', tick)).toBe(true)
+  return async (replica) => {
+    expect(await replica.call('runScheduled', tick)).toBe(false)
+    expect(await replica.call('runScheduled', tick + 1)).toBe(true)
+  }
+}
+
+const jobs: Story = async (scene) => {
+  const { expect, old, tick } = scene
+  // More runs than the history keeps.
+  for (let ago = 11; ago >= 0; ago--) await old.call('run', 'report', tick - ago * 1000)
+  await old.call('fail', 'Réport ✓', tick, 'it\'s "broken" ✓')
+  await old.call('hang', 'cut off', tick)
+  const expectRecords = await recordsOf(scene, 'report', 'Réport ✓')
+  return async (replica) => {
+    await expectRecords(replica)
+    for (const job of ['report', 'Réport ✓', 'cut off']) {
+      expect(await replica.call('run', job, tick), job).toBeUndefined()
+      expect(await replica.call('run', job, tick + 1), job).toBe(1)
+    }
+    expect(await replica.call('last', 'cut off')).toMatchObject({ counts: { interrupted: 1, succeeded: 1 } })
+  }
+}
+
+const commands: Story = async ({ expect, deployment, release }) => {
+  const run = (build: Build) =>
+    deployment.mandate(build, 'run', 'backup', '--once-per', '24h', '--lease', '5s', '--', 'echo', 'ran')
+  expect(await run(release)).toMatchObject({ code: 0, stdout: 'ran\n' })
+  return async () => expect(await run(checkout)).toMatchObject({ code: 0, stdout: '' })
+}
+
+const controls: Story = async (scene) => {
+  const { expect, old, tick } = scene
+  await old.call('run', 'paused', tick)
+  await old.call('cron', 'triggered', YEARLY)
+  await expect.poll(() => old.call('last', 'triggered'), SLOWLY).toBeDefined()
+  await old.call('control', 'unschedule', 'triggered')
+  for (const job of ['retried', 'cancelled']) await old.call('fail', job, tick, 'try again', { retries: 1 })
+  await old.call('control', 'pause', 'paused')
+  await old.call('control', 'trigger', 'triggered')
+  await old.call('control', 'cancel', 'cancelled')
+  const expectRecords = await recordsOf(scene, 'paused', 'triggered', 'retried', 'cancelled')
+  return async (replica) => {
+    await expectRecords(replica)
+    expect(await replica.call('run', 'paused', Date.now())).toBeUndefined()
+    expect(await replica.call('run', 'retried', tick, { retries: 1 })).toBe(2)
+    expect(await replica.call('run', 'cancelled', tick, { retries: 1 })).toBeUndefined()
+    await replica.call('cron', 'triggered', YEARLY)
+    const succeeded = { triggered: true, outcome: 'succeeded' }
+    await expect.poll(() => replica.call('last', 'triggered'), SLOWLY).toMatchObject(succeeded)
+  }
+}
+
+const dismissals: Story = async (scene) => {
+  const { expect, deployment, release, old, tick } = scene
+  await old.call('fail', 'dismissed', tick, 'a known failure')
+  expect(await deployment.mandate(release, 'job', 'dismiss', 'jobs', 'dismissed')).toMatchObject({ code: 0 })
+  await expect.poll(() => old.call('last', 'dismissed'), SLOWLY).toHaveProperty('dismissedAt')
+  return recordsOf(scene, 'dismissed')
+}
+
+const intervals: Story = async (scene) => {
+  const { expect, deployment, old } = scene
+  for (const job of ['interval', 'forgotten']) {
+    await old.call('every', job, CENTURY_MS)
+    await expect.poll(() => old.call('last', job), SLOWLY).toMatchObject({ outcome: 'succeeded' })
+    await old.call('control', 'unschedule', job)
+  }
+  await old.call('control', 'forget', 'forgotten')
+  const expectRecords = await recordsOf(scene, 'interval', 'forgotten')
+  return async (replica) => {
+    await expectRecords(replica)
+    const { stdout } = await deployment.mandate(checkout, 'status', 'jobs', '--json')
+    const listed = (JSON.parse(stdout) as { jobs: { job: string }[] }).jobs.map(({ job }) => job)
+    expect(listed).toContain('interval')
+    expect(listed).not.toContain('forgotten')
+  }
+}
+
+/** Fills Raft's log until each peer has replaced it with a snapshot, which then holds all earlier stories. */
+async function compact({ deployment, old }: Scene): Promise<void> {
+  const sizes = new Map(peerIds.map((peer) => [peer, 0]))
+  while (sizes.size > 0) {
+    await old.call('churn', 20)
+    for (const [peer, before] of sizes) {
+      const { size } = statSync(join(deployment.dataDirOf(peer), 'log'))
+      if (size < before) sizes.delete(peer)
+      else sizes.set(peer, size)
+    }
+  }
+}
+
+const elections: Story = async ({ expect, store, release, old }) => {
+  const keys = has(release.name, 'spreads') ? KEYS : []
+  const leadAll = async (replica: Replica) => {
+    await replica.call('lead')
+    if (keys.length > 0) await replica.call('spread', keys)
+    const latest = () => replica.reports('claims').findLast(({ claims }) => claims.length === keys.length + 1)
+    await expect.poll(latest, SLOWLY).toBeDefined()
+    return latest()!.claims
+  }
+  const before = await leadAll(old)
+  return async (replica) => {
+    const after = await leadAll(replica)
+    expect(after).toMatchObject(before.map(({ subject, election, scope }) => ({ subject, election, scope })))
+    for (const [index, { token }] of before.entries()) {
+      expect(after[index]?.token).toBeGreaterThan(token)
+      // A cluster that ignored its data would have higher tokens too, but it would take them from the clock.
+      if (store === 'raft') expect(after[index]?.token).toBeLessThan(token + 100_000n)
+    }
+  }
+}
+
+const STORIES = [
+  ['schedules', schedules],
+  ['jobs', jobs],
+  ['jobs', commands],
+  ['controls', controls],
+  ['dismissals', dismissals],
+  ['intervals', intervals],
+] as const
+
+describe.each(testedVersions)('the checkout opens what %s has stored', (version) => {
+  let release: Build
+  beforeAll(async () => void (release = await built(version)))
+
+  it.concurrent.for(storesOf(version))(
+    'on %s',
+    { timeout: 280_000 },
+    async (store, { expect, onTestFinished }) => {
+      const deployment = await Deployment.on(store)
+      onTestFinished(() => deployment.close())
+      const peers = store === 'raft' ? peerIds : peerIds.slice(0, 1)
+      const start = (build: Build) => peers.map((peer) => deployment.start(build, peer))[0]!
+
+      const scene = { expect, deployment, store, release, old: start(release), tick: Date.now() - MINUTE_MS }
+      const checks = []
+      for (const [feature, story] of STORIES) if (has(version, feature)) checks.push(await story(scene))
+      if (store === 'raft' && has(version, 'snapshots')) await compact(scene)
+      checks.unshift(await elections(scene))
+      await Promise.all(deployment.replicas.map((replica) => replica.stop('SIGKILL')))
+
+      const replica = start(checkout)
+      for (const check of checks) await check(replica)
+      expect(deployment.damage).toEqual([])
+    },
+  )
+})
