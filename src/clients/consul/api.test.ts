@@ -118,3 +118,19 @@ it.each([
   )
   expect(said).toBe(outcome)
 })
+
+const SESSION = '[{"ID":"s1","Name":"n","Node":"a","TTL":"10s","CreateIndex":5}]'
+
+it.each([
+  { read: [200, SESSION], outcome: 10_000 },
+  { read: [200, '[]'], outcome: undefined },
+  { read: [500, 'No cluster leader'], outcome: 'BACKEND_UNAVAILABLE' },
+] as const)(
+  'checks a renewal that finds no session with a read, and gives $outcome',
+  async ({ read, outcome }) => {
+    const answers: Answer[] = [[404, "Session id 's1' not found"], read, [200, SESSION]]
+    const { api, sent } = apiWith(() => answers.shift()!)
+    expect(await api.renewSession('s1', call).catch(({ code }: { code: string }) => code)).toBe(outcome)
+    expect(sent[1]).toMatchObject({ path: '/v1/session/info/s1', query: { consistent: '' } })
+  },
+)

@@ -165,9 +165,12 @@ export class ConsulApi {
   async renewSession(id: string, call: Call): Promise<number | undefined> {
     const accepts = ({ status, text }: ConsulReply): boolean => status === 404 && text.includes(id)
     const asked = { ...session('the renewal of a session'), accepts }
-    const { status, text } = await this.#requests.put(`/v1/session/renew/${id}`, asked, call)
-    if (status === 404) return undefined
-    const [renewed] = sessionsIn(text)
+    const renew = (): Promise<ConsulReply> => this.#requests.put(`/v1/session/renew/${id}`, asked, call)
+    let reply = await renew()
+    // A restarted server that is elected knows no session until it has replayed its log. A read waits for that.
+    if (reply.status === 404 && (await this.sessions(id, call)).length > 0) reply = await renew()
+    if (reply.status === 404) return undefined
+    const [renewed] = sessionsIn(reply.text)
     if (renewed?.ttlMs === undefined) throw malformed('the answer to a renewal has no TTL')
     return renewed.ttlMs
   }
