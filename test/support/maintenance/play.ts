@@ -112,7 +112,7 @@ const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`
 
 /** The margin covers a candidate's own way back: its pauses between attempts, and a request that has to time out. */
 function isClearlyShorter(outageMs: number, toleratedMs: number): boolean {
-  return outageMs + Math.max(1000, toleratedMs / 3) <= toleratedMs
+  return outageMs + Math.min(Math.max(1000, toleratedMs / 3), 3000) <= toleratedMs
 }
 
 /** Waits until the store has worked for a while, and every kind of work has gone on after that. */
