@@ -125,6 +125,8 @@ export class CronTicks {
   /** Resolves with undefined after an error, which the bid that follows will meet and report. */
   async #peek(): Promise<StoredJob | undefined> {
     const { parts, closing } = this.#job
-    return closing.aborted ? undefined : parts.record.read(closing).catch(() => undefined)
+    const record = closing.aborted ? undefined : await parts.record.read(closing).catch(() => undefined)
+    if (record !== undefined) parts.reports.seen(record)
+    return record
   }
 }

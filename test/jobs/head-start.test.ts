@@ -1,4 +1,5 @@
-import { expect, test, vi } from 'vitest'
+import { subscribe, unsubscribe } from 'node:diagnostics_channel'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import type { JobWork } from '../../src/jobs/index.ts'
 import { failing, passUntil, type WorkOf } from './nightly.ts'
 import { HOUR_MS, MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
@@ -37,6 +38,21 @@ test.each<[number, string, string, WorkOf]>([
   await world.settle(a.jobs.close())
   await world.pass(1000)
   expect(lastRun(world)).toMatchObject({ replica: 'b', tick, delayMs })
+})
+
+test('standbys that never bid still publish the last success', async () => {
+  const world = testWorld()
+  for (const id of 'abc') startSync(world, id, EACH_SECOND)
+  await world.pass(5500)
+  const published = vi.fn()
+  subscribe('mandate:job-record', published)
+  onTestFinished(() => void unsubscribe('mandate:job-record', published))
+  // The runner has published its own by then.
+  await world.pass(550)
+  published.mockClear()
+  await world.pass(450)
+  const message = expect.objectContaining({ job: 'sync', lastSuccessAt: START + 6020 }) as unknown
+  expect(published.mock.calls.map(([each]: unknown[]) => each)).toEqual([message, message])
 })
 
 test('a replica does not wait at its first tick', async () => {
