@@ -260,22 +260,20 @@ export class Job {
     if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claim(next.tick))) return
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid() || this.closing.aborted) return
-    this.listing.ensure()
+    // Without a timetable, only a caller or a lost record leads here. The call may be settled by now.
+    const isAsking =
+      (!this.isCron && !stored.isLost) || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
+    this.listing.ensure({ isAsking })
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
-      this.listing.endForgetting({ isAsking: this.#hasCaller })
+      this.listing.endForgetting({ isAsking })
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)
     else await this.runner.write(step.record, leadership)
     this.#removeFinishedTriggers()
-  }
-
-  /** Whether another scheduler asks for the ticks. */
-  get #hasCaller(): boolean {
-    return !this.isCron || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
   }
 
   /** The run that the holder of the election would begin now. */

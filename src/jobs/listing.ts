@@ -36,10 +36,10 @@ export class Listing {
     this.#unlistedUntilMs = this.#parts.backend.env.clock.monotonicMs() + DEPLOY_MS
   }
 
-  /** Call it after winning the election. */
-  ensure(): void {
+  /** Call it after winning the election. `isAsking` says that a caller of `run()` wants the job. */
+  ensure({ isAsking }: { readonly isAsking: boolean }): void {
     const { list, job, record } = this.#parts
-    if (!this.#staysUnlisted) list.add(job, { mayBeMissing: record.isNew || record.isLost })
+    if (isAsking || !this.#staysUnlisted) list.add(job, { mayBeMissing: record.isNew || record.isLost })
   }
 
   /** Lists the job again if it was forgotten, unless that may be part of a deploy and nobody `isAsking` for it. */

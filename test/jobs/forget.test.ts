@@ -151,6 +151,16 @@ describe('a job that is forgotten during a rolling deploy', () => {
 })
 
 describe('forget()', () => {
+  test('is undone by run() in a new replica, even if that tick has run already', async () => {
+    const world = testWorld()
+    const a = world.start('a')
+    await world.settle(a.jobs.run('sync', START, a.work()))
+    await world.settle(a.jobs.forget('sync'))
+    const b = world.start('b')
+    await world.settle(b.jobs.run('sync', START, b.work()), 100)
+    expect([world.runs.length, isListed(world)]).toEqual([1, true])
+  })
+
   test('does not drop the tick that waits on a replica which still has the job', async () => {
     const world = testWorld()
     startSync(world, 'a', 90_000)
