@@ -99,6 +99,7 @@ onLinux('local on Linux', () => {
     const election = createElection({ name: 'billing', backend })
     const first = await election.campaign()
     rmSync(join(folder, part), { recursive: true })
+    await expect.poll(() => first.signal.aborted).toBe(true)
     expect(await first.lost).toBe('revoked')
     const second = await election.campaign()
     expect(second.token).toBeGreaterThan(first.token)

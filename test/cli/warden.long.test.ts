@@ -1,5 +1,5 @@
 /** Tests each end of the channel between supervisor and warden, in situations that a real `run` rarely meets. */
-import childProcess, { fork, spawn } from 'node:child_process'
+import childProcess, { fork, spawn, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
@@ -140,28 +140,28 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
   })
 })
 
+/** Links to a process that never answers, so the test plays the warden's part. */
+function linkToStandIn() {
+  const warden = spawn('sleep', ['600'], { stdio: ['ignore', 'ignore', 'ignore', 'ipc'] })
+  const forking = vi.spyOn(childProcess, 'fork').mockReturnValue(warden)
+  syncBuiltinESMExports()
+  const link = new WardenLink({})
+  forking.mockRestore()
+  syncBuiltinESMExports()
+  onTestFinished(() => link.kill())
+  /** Kills the warden, and resolves with whether `watched` still runs when the link reports that. */
+  const runsAtLoss = (watched: { runs(): boolean }) =>
+    new Promise<boolean>((resolve) => {
+      link.attach({ message: () => undefined, lost: () => resolve(watched.runs()) })
+      link.kill()
+    })
+  link.send(startFor(HOUR_MS))
+  return { warden, runsAtLoss }
+}
+
 describe.runIf(process.platform === 'linux')(
   'the supervisor learns of the death of its warden only when',
   () => {
-    /** Links to a process that never answers, so the test plays the warden's part. */
-    function linkToStandIn() {
-      const warden = spawn('sleep', ['600'], { stdio: ['ignore', 'ignore', 'ignore', 'ipc'] })
-      const forking = vi.spyOn(childProcess, 'fork').mockReturnValue(warden)
-      syncBuiltinESMExports()
-      const link = new WardenLink({})
-      forking.mockRestore()
-      syncBuiltinESMExports()
-      onTestFinished(() => link.kill())
-      /** Kills the warden, and resolves with whether `watched` still runs when the link reports that. */
-      const runsAtLoss = (watched: { runs(): boolean }) =>
-        new Promise<boolean>((resolve) => {
-          link.attach({ message: () => undefined, lost: () => resolve(watched.runs()) })
-          link.kill()
-        })
-      link.send(startFor(HOUR_MS))
-      return { warden, runsAtLoss }
-    }
-
     it('a command whose pid was never reported has ended', async () => {
       const { runsAtLoss } = linkToStandIn()
       expect(await runsAtLoss(await startDaemon())).toBe(false)
@@ -176,3 +176,35 @@ describe.runIf(process.platform === 'linux')(
     })
   },
 )
+
+describe.runIf(process.platform === 'linux')("the supervisor's watchdog", () => {
+  /** Starts a command under a warden that does nothing, and returns the shells that the supervisor has started. */
+  function startCommand() {
+    const command = spawn('sleep', ['600'], { env, detached: true, stdio: 'ignore' })
+    onTestFinished(() => void command.kill('SIGKILL'))
+    const spawning = vi.spyOn(childProcess, 'spawn')
+    syncBuiltinESMExports()
+    onTestFinished(() => (spawning.mockRestore(), syncBuiltinESMExports()))
+    const { warden } = linkToStandIn()
+    warden.emit('message', { type: 'started', pid: command.pid! } satisfies FromWarden)
+    const shells = () =>
+      spawning.mock.results
+        .map(({ value }) => value as ChildProcess)
+        .filter(({ spawnfile }) => spawnfile === '/bin/sh')
+    return { command, shells }
+  }
+
+  it("kills the command when the supervisor's death closes its pipe", async () => {
+    const { command, shells } = startCommand()
+    shells()[0]!.stdin!.end()
+    await expect.poll(() => command.signalCode).toBe('SIGKILL')
+  })
+
+  it('is replaced by one that knows the command, if it is killed itself', async () => {
+    const { command, shells } = startCommand()
+    shells()[0]!.kill('SIGKILL')
+    await expect.poll(shells).toHaveLength(2)
+    shells()[1]!.stdin!.end()
+    await expect.poll(() => command.signalCode).toBe('SIGKILL')
+  })
+})

@@ -2,7 +2,7 @@
 import { expect, it, vi } from 'vitest'
 import { MemoryConsul } from '../../../test/support/memory-consul.ts'
 import { ConsulApi } from '../../clients/consul/api.ts'
-import { LOCK_FLAG } from '../../clients/consul/lock-value.ts'
+import { LOCK_FLAG, SEMAPHORE_FLAG } from '../../clients/consul/lock-value.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -94,6 +94,14 @@ it('loses if the watch shows a successor before the answer to its own bid arrive
   consul.deliver()
   await clock.advanceAsync(0)
   expect(lost).toHaveBeenCalledOnce()
+})
+
+it('does not lock the key of a semaphore, whose holders have no session on it', async () => {
+  const { consul, won, show } = await candidate()
+  consul.put(key, { Flags: SEMAPHORE_FLAG })
+  await show()
+  expect(won).not.toHaveBeenCalled()
+  expect(consul.entry(key)?.Session).toBeUndefined()
 })
 
 it('loses if another program writes its key, and keeps it locked while the work stops', async () => {

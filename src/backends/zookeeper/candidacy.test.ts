@@ -78,6 +78,14 @@ it('a candidate does not lead by a znode that only its lagging server still has'
   await expect(candidacy.acquire()).rejects.toThrow('znode is gone')
 })
 
+it('a candidate does not lead beside an earlier one of another dialect, which its own order hides', async () => {
+  const { client, candidacy } = candidate()
+  const { getChildren } = client
+  const leader = `${dialects.kazoo.prefix('f'.repeat(32))}0000000000`
+  client.getChildren = async () => ({ children: [leader, ...(await getChildren()).children] })
+  await expect(candidacy.acquire()).rejects.toThrow('both would lead')
+})
+
 it('a leader asks for renewals that a quorum has confirmed, since a deposed server answers the others', async () => {
   const { prove, candidacy } = candidate()
   await candidacy.acquire()

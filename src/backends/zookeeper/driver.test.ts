@@ -4,8 +4,10 @@
  */
 import { once } from 'node:events'
 import { createServer, type AddressInfo, type Server, type Socket } from 'node:net'
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { ZooKeeperClient } from '../../clients/zookeeper/client.ts'
 import { JuteWriter } from '../../clients/zookeeper/jute.ts'
+import type { Stat } from '../../clients/zookeeper/records.ts'
 import { zookeeperGuard } from '../../fencing/index.ts'
 import { zookeeper, type ZooKeeperOptions } from '../zookeeper.ts'
 
@@ -53,6 +55,20 @@ it('servers that fall silent do not block a guard', async () => {
   const fence = { token: 1n, scope: 's', election: 'e' }
   await expect(guard.write(fence, [])).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
   await guard.close()
+})
+
+it('a memo shows the last tick, although the server that answers lags behind', async () => {
+  let memo = 'older tick'
+  const sync = vi
+    .spyOn(ZooKeeperClient.prototype, 'sync')
+    .mockImplementation(async () => void (memo = 'last tick'))
+  const getData = vi
+    .spyOn(ZooKeeperClient.prototype, 'getData')
+    .mockImplementation(async () => ({ data: Buffer.from(memo), stat: { version: 1 } as Stat }))
+  onTestFinished(() => [sync, getData].forEach((spy) => spy.mockRestore()))
+  const backend = backendOn()
+  onTestFinished(() => backend.close())
+  expect(await backend.memo?.read('job', { signal: new AbortController().signal })).toBe('last tick')
 })
 
 it('an unreadable certificate causes an error with its reason, and the backend closes', async () => {

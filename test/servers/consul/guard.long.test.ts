@@ -72,6 +72,20 @@ describe('the guard of Consul', () => {
     await expect(guard.write(first, write('a'))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
   })
 
+  it('refuses a write whose session ends between the read of the key and the transaction', async () => {
+    const fence = fenceOf('raced', await stand('a', 'raced').leadership())
+    const [entry] = (await servers.first.get('/v1/kv/raced/raced/.lock')) as [{ Session: string }]
+    const guard = consulGuard({
+      url: `http://${servers.first.address}`,
+      prefix: 'raced',
+      fetch: async (url, request) => {
+        if (request?.method === 'PUT') await servers.first.put(`/v1/session/destroy/${entry.Session}`)
+        return fetch(url, request)
+      },
+    })
+    await expect(guard.write(fence, write('a'))).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  })
+
   it('distinguishes other refusals of Consul from an old token, and writes nothing', async () => {
     const [election, guard] = ['others', guardOf('others')]
     const fence = fenceOf(election, await stand('a', election).leadership())

@@ -1,13 +1,20 @@
 import { expect, it } from 'vitest'
 import { sourceOf } from '../../../src/backends/mysql/clients.ts'
+import { SERVER } from '../../../src/backends/mysql/statements.ts'
 import { MysqlTable } from '../../../src/backends/mysql/table.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
-import { call, playTableRules } from '../table-rules.ts'
+import { call, playEarlierRecord, playTableRules, sessionIn } from '../table-rules.ts'
 
 const scene = playTableRules(
   () => MysqlServer.start(),
   ({ address }, prefix, o) => new MysqlTable(sourceOf(urlOf(address)), prefix, o),
 )
+
+playEarlierRecord(scene, async ({ server, prefix }, untilUs, formerServer) => {
+  const operator = await server.client()
+  await operator.query(`UPDATE ${prefix}_store SET server = ${formerServer ? `'${formerServer}'` : SERVER},
+    quiet_until = '1970-01-01' + INTERVAL ${untilUs} MICROSECOND`)
+})
 
 it('a former primary takes no renewal, win or memo, even from a user who is exempt from read_only', async () => {
   const { server, table, a } = await scene()
@@ -20,4 +27,29 @@ it('a former primary takes no renewal, win or memo, even from a user who is exem
   ])
   await operator.query('SET GLOBAL read_only = 0')
   expect(await a.view(['job', 'memo'])).toMatchObject({ own: { expiresAtUs: expiry }, rows: [] })
+})
+
+it('a former primary gives away no vacant election, and changes no other row or session', async () => {
+  const { server, table, a, b } = await scene()
+  const { token } = await a.bid(0n)
+  const vacant = { name: 'vacant', token, session: null, holder: null, metadata: null }
+  await table.put([vacant], call)
+  const [expiry, operator] = [await b.expiry(), await server.client()]
+  const rows = async () => (await b.view(['job', 'vacant'])).rows
+  const before = await rows()
+  await operator.query('SET GLOBAL read_only = 1')
+  for (const write of [
+    () => b.renew(expiry, [{ name: 'vacant', token, above: token, metadata: '{}', exclusivity: 'time' }]),
+    () => a.publish(token),
+    () => a.free(token),
+    () => table.put([{ ...vacant, token: 1n }], call),
+    () => table.remove([vacant], call),
+    () => a.leave(),
+    () => table.purge(2 * expiry, call),
+    () => sessionIn(table, 'c'),
+  ])
+    await write().catch(() => undefined)
+  await operator.query('SET GLOBAL read_only = 0')
+  expect(await rows()).toEqual(before)
+  expect((await (await sessionIn(table, 'c', { id: 'c-2' })).view()).own?.id).toBe('c-2')
 })

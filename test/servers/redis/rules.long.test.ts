@@ -1,8 +1,41 @@
+import { Cluster } from 'ioredis'
+import { expect, it, onTestFinished } from 'vitest'
 import { RedisTable } from '../../../src/backends/redis/table.ts'
 import { RedisServer } from '../redis.ts'
-import { playTableRules } from '../table-rules.ts'
+import { call, playEarlierRecord, playTableRules, sessionIn, tableEnv } from '../table-rules.ts'
 
-playTableRules(
+const scene = playTableRules(
   () => RedisServer.start(),
   ({ url }, prefix, o) => new RedisTable(url, prefix, o),
 )
+
+playEarlierRecord(scene, async ({ server, prefix }, quiet, formerServer) => {
+  await server.age(prefix)
+  await server.operator.hset(`{${prefix}}:store`, { quiet, ...(formerServer && { server: formerServer }) })
+})
+
+it("a rival cannot win while a cluster has moved the leader's session, but not yet its election", async () => {
+  const startNode = async (): Promise<RedisServer> => {
+    const node = await RedisServer.start(['--cluster-enabled', 'yes', '--cluster-announce-ip', '127.0.0.1'])
+    onTestFinished(() => node.close())
+    return node
+  }
+  const [from, to] = [await startNode(), await startNode()]
+  const idOf = async ({ operator }: RedisServer) => operator.cluster('MYID')
+  await from.operator.call('CLUSTER', 'ADDSLOTS', ...Array.from({ length: 16_384 }, (_, slot) => slot))
+  await from.operator.call('CLUSTER', 'MEET', ...to.address.split(':'), to.bus)
+  for (const { operator } of [from, to])
+    await expect.poll(() => operator.cluster('INFO')).toContain('state:ok')
+  await expect.poll(() => from.operator.cluster('NODES')).toContain(await idOf(to))
+  const table = new RedisTable(new Cluster([from.url], { lazyConnect: true }), 'moving', tableEnv())
+  onTestFinished(() => table.close())
+  await table.create(undefined, call)
+  const { token } = await (await sessionIn(table, 'a')).bid(0n)
+
+  const slot = await from.operator.cluster('KEYSLOT', '{moving}')
+  await to.operator.call('CLUSTER', 'SETSLOT', slot, 'IMPORTING', await idOf(from))
+  await from.operator.call('CLUSTER', 'SETSLOT', slot, 'MIGRATING', await idOf(to))
+  await from.operator.call('MIGRATE', ...to.address.split(':'), '{moving}:sessions', 0, 30_000)
+  await expect(sessionIn(table, 'b').then((b) => b.bid(token))).rejects.toThrow(/TRYAGAIN|moves the keys/)
+  expect(await from.operator.hget('{moving}:election:job', 'holder')).toBe('a')
+})

@@ -22,6 +22,7 @@ it('a candidate leads again under a new scope after the old one was removed', as
   const operator = await bareClient(ensemble.addresses)
   onTestFinished(() => operator.close())
   await operator.delete('/reset/.mandate')
+  await expect.poll(() => first.signal.aborted).toBe(true)
   expect(await first.lost).toBe('revoked')
   expect((await election.campaign()).tokenScope).not.toBe(first.tokenScope)
 })
