@@ -9,7 +9,6 @@ import {
   reopened,
   sent,
   supportedSince,
-  voidSupport,
   type Holder,
 } from './holder.ts'
 import type { KeepaliveAck } from './types.ts'
@@ -118,15 +117,6 @@ describe('supportedSince (A3)', () => {
     expect(() => sent(holder, sequence, 'again')).toThrow(
       expect.toSatisfy((e) => isMandateError(e, 'INTERNAL')),
     )
-  })
-
-  it('has no support after it was voided, although acknowledgements still arrive', () => {
-    const holder = holderOf(['a'])
-    send(holder, 'one', 'two')
-    ack(holder, 'a', 1)
-    voidSupport(holder)
-    expect(ack(holder, 'a', 2)).toBe(false)
-    expect(supportedSince(holder)).toBeNull()
   })
 })
 

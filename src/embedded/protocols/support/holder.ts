@@ -36,7 +36,6 @@ export interface Holder<Instant> {
   /** Voters that refuse the current epoch. */
   readonly refusals: Map<PeerId, KeepaliveRefusal['reason']>
   supported: { readonly sequence: number; readonly since: Instant } | null
-  isVoid: boolean
 }
 
 /**
@@ -56,7 +55,6 @@ export function createHolder<Instant>({ configuration, epoch }: HolderOptions): 
     acknowledged: new Map(),
     refusals: new Map(),
     supported: null,
-    isVoid: false,
   }
 }
 
@@ -86,7 +84,7 @@ export function acknowledged<Instant>(
   holder: Holder<Instant>,
   { voter, epoch, sequence, configuration }: Omit<KeepaliveAck, 'type' | 'session'>,
 ): boolean {
-  if (holder.isVoid || epoch !== holder.epoch || sequence > holder.lastSequence) return false
+  if (epoch !== holder.epoch || sequence > holder.lastSequence) return false
   if (sequence <= (holder.acknowledged.get(voter) ?? 0)) return false
   if (!names(holder, voter, configuration)) return false
   holder.acknowledged.set(voter, sequence)
@@ -102,10 +100,10 @@ export function knownConfiguration({
 
 /**
  * Returns the instant from which the deadline counts, which never moves back. Null if the session has never been
- * supported, or has ended.
+ * supported.
  */
 export function supportedSince<Instant>(holder: Holder<Instant>): Instant | null {
-  return holder.isVoid ? null : (holder.supported?.since ?? null)
+  return holder.supported?.since ?? null
 }
 
 /** Records a refusal. The voter's earlier acknowledgements stay valid, because it waited a full lease to withdraw. */
@@ -132,10 +130,9 @@ export function reopened<Instant>(holder: Holder<Instant>, epoch: number): void 
 /**
  * Whether the session should request a new epoch, because a voter has withdrawn permanently and one more failure could
  * end it. This is also true after a majority has withdrawn: the arbiter may have failed before expiring the session,
- * and then only a new epoch can regain support. False if the session has ended.
+ * and then only a new epoch can regain support.
  */
 export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
-  if (holder.isVoid) return false
   let endangered = false
   const { voters, outgoing = [] } = holder.configuration
   for (const [voter, reason] of holder.refusals) {
@@ -145,12 +142,6 @@ export function isEndangered<Instant>(holder: Holder<Instant>): boolean {
     endangered = true
   }
   return endangered
-}
-
-/** Marks the session as ended, so that a late acknowledgement cannot revive it. */
-export function voidSupport<Instant>(holder: Holder<Instant>): void {
-  holder.isVoid = true
-  holder.sent.clear()
 }
 
 /**
