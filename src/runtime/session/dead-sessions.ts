@@ -5,7 +5,7 @@
 import type { BackendDriver, Guarantee, Session } from '../../contract/backend.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
 import type { DeadNeighbour, Neighbours, NoteSlot } from '../../seams/neighbours.ts'
-import { orUndefined } from '../../system/neighbours/note-folder.ts'
+import { orUndefined } from '../../system/or-undefined.ts'
 import { orAborted } from '../../waiting/abort.ts'
 import { requestWithin } from '../../waiting/within.ts'
 

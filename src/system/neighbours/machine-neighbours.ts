@@ -10,8 +10,9 @@ import { join, parse } from 'node:path'
 import { clearInterval, setInterval } from 'node:timers'
 import type { DeadNeighbour, Neighbours, NoteSlot } from '../../seams/neighbours.ts'
 import { systemRandom } from '../random.ts'
-import { checkFolder, noteFolder, orUndefined, readNote, socketIdentity } from './note-folder.ts'
+import { checkFolder, noteFolder, readNote, socketIdentity } from './note-folder.ts'
 import { OwnNote } from './own-note.ts'
+import { orUndefined } from '../or-undefined.ts'
 
 /** How often the folder is read for new neighbours. The death of a known one is noticed immediately. */
 const LOOK_MS = 1000

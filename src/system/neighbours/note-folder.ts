@@ -1,11 +1,13 @@
 /**
  * The private folder in which the processes of one user leave their notes. A live session has a socket `ID.sock` and a
  * note `ID.live`. Whoever proves its process dead renames the note to `ID.dead`. Releases read each other's notes.
+ * Any failure of the file system means that the lease applies, as it does without these notes.
  */
 import { existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { isRecord } from '../../input/values.ts'
 import type { SessionNote } from '../../seams/neighbours.ts'
+import { orUndefined } from '../or-undefined.ts'
 
 export interface StoredNote extends SessionNote {
   /** The result of `socketIdentity` when the process began to listen. */
@@ -48,13 +50,4 @@ export function readNote(path: string): StoredNote | undefined {
   if (!isRecord(note) || !isRecord(note['ticket']) || typeof note['leaseMs'] !== 'number') return undefined
   const texts = [note['scope'], note['candidateId'], note['socket'], note['ticket']['session']]
   return texts.every((text) => typeof text === 'string') ? (note as unknown as StoredNote) : undefined
-}
-
-/** Any failure of the file system means that the lease applies, as it does without these notes. */
-export function orUndefined<T>(attempt: () => T): T | undefined {
-  try {
-    return attempt()
-  } catch {
-    return undefined
-  }
 }

@@ -2,7 +2,8 @@ import { renameSync, rmSync, writeFileSync } from 'node:fs'
 import type { Server, Socket } from 'node:net'
 import { join } from 'node:path'
 import type { NoteSlot, SessionNote } from '../../seams/neighbours.ts'
-import { makeFolder, orUndefined, socketIdentity } from './note-folder.ts'
+import { makeFolder, socketIdentity } from './note-folder.ts'
+import { orUndefined } from '../or-undefined.ts'
 
 /** Node.js silently shortens a longer path. */
 const SOCKET_PATH_BYTES = 107

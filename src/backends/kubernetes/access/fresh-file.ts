@@ -1,5 +1,6 @@
 import { encodingOf } from '../../../input/text-file.ts'
 import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
+import { orUndefined } from '../../../system/or-undefined.ts'
 
 /** How long a file's text is cached. This is far below the hour after which Kubernetes rotates a token. */
 const MAX_AGE_MS = 10_000
@@ -18,7 +19,7 @@ export function freshFile(
   let read: { readonly text: string | undefined; readonly atMs: number } | undefined
   return ({ renew = false } = {}) => {
     if (renew || read === undefined || !isUsable(read.text) || nowMs() - read.atMs >= MAX_AGE_MS) {
-      const text = textOf(path)
+      const text = orUndefined(() => textOf(path))
       read = { text: isUsable(text) || renew ? text : (read?.text ?? text), atMs: nowMs() }
     }
     return read.text
@@ -27,11 +28,7 @@ export function freshFile(
 
 const isUsable = (text = ''): boolean => text.trim() !== ''
 
-function textOf(path: string): string | undefined {
-  try {
-    const bytes = readFileOrPipe(path)
-    return new TextDecoder(encodingOf(bytes)).decode(bytes)
-  } catch {
-    return undefined
-  }
+function textOf(path: string): string {
+  const bytes = readFileOrPipe(path)
+  return new TextDecoder(encodingOf(bytes)).decode(bytes)
 }

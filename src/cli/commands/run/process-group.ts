@@ -5,6 +5,7 @@
 import { readdirSync } from 'node:fs'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { statOf } from './process-search.ts'
+import { orUndefined } from '../../../system/or-undefined.ts'
 
 type Delivery = 'sent' | 'gone' | 'denied'
 
@@ -39,11 +40,7 @@ export async function groupGone(pgid: number): Promise<void> {
 
 /** Returns the pid of a running group member that this process has no permission to signal. Needs /proc. */
 export function unkillableMember(pgid: number): number | undefined {
-  try {
-    return allPids().find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
-  } catch {
-    return undefined
-  }
+  return orUndefined(allPids)?.find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
 }
 
 const allPids = (): readonly number[] => readdirSync('/proc').map(Number).filter(Number.isInteger)

@@ -9,6 +9,7 @@
  */
 import { readFileSync } from 'node:fs'
 import type { LogContents } from './log-recovery.ts'
+import { orUndefined } from '../../../system/or-undefined.ts'
 
 export interface DurableMark {
   /** The storage id of the log that was measured, because another log may have taken its place. */
@@ -20,12 +21,7 @@ export const markPath = (log: string): string => `${log}.size`
 
 /** Undefined if there is no mark, as with logs of earlier versions, or if a crash left it empty. */
 export function readMark(log: string): DurableMark | undefined {
-  let text: string
-  try {
-    text = readFileSync(markPath(log), 'latin1')
-  } catch {
-    return undefined
-  }
+  const text = orUndefined(() => readFileSync(markPath(log), 'latin1')) ?? ''
   const [, storageId, bytes] = /^(\S+) (\d+) *\n/.exec(text) ?? []
   return storageId === undefined ? undefined : { storageId, bytes: Number(bytes) }
 }

@@ -1,6 +1,7 @@
 /** Finds the process that has bound an abstract socket (Linux). */
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs'
 import { join } from 'node:path'
+import { orUndefined } from '../../../system/or-undefined.ts'
 
 /**
  * Whether the name is bound by a process of root, of this user, or of an owner of the directory or of a file in it.
@@ -20,24 +21,16 @@ export function isBoundByUserOf(folder: string, name: string): boolean {
   })
 }
 
+/** Processes end and close files during the search, and some cannot be read. */
 function holds(process: string, sockets: readonly string[]): boolean {
-  const open = unlessGone(() => readdirSync(`${process}/fd`)) ?? []
+  const open = orUndefined(() => readdirSync(`${process}/fd`)) ?? []
   const isFound = open.some((fd) =>
-    sockets.includes(unlessGone(() => readlinkSync(`${process}/fd/${fd}`)) ?? ''),
+    sockets.includes(orUndefined(() => readlinkSync(`${process}/fd/${fd}`)) ?? ''),
   )
   // Every user can start a setuid program, such as `su`, and hand it a socket.
   return isFound && ((statOf(`${process}/exe`)?.mode ?? 0) & 0o4000) === 0
 }
 
 function statOf(path: string) {
-  return unlessGone(() => statSync(path))
-}
-
-/** Processes end and close files during the search, and some cannot be read. */
-function unlessGone<T>(look: () => T): T | undefined {
-  try {
-    return look()
-  } catch {
-    return undefined
-  }
+  return orUndefined(() => statSync(path))
 }

@@ -1,0 +1,8 @@
+/** Returns undefined if `attempt` throws, as it does for a file or a process that is gone or cannot be read. */
+export function orUndefined<T>(attempt: () => T): T | undefined {
+  try {
+    return attempt()
+  } catch {
+    return undefined
+  }
+}
