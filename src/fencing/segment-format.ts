@@ -8,6 +8,7 @@
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { crc32 } from 'node:zlib'
+import { fieldsOf, jsonIn } from '../clients/foreign-data.ts'
 
 /** A segment's header. It records how much of the older segments is valid, and readers go by it alone. */
 export interface Seal {
@@ -141,22 +142,12 @@ function unframe(bytes: Buffer, start: number): { readonly text: string; readonl
 
 /** Returns undefined if the text is not a seal of this format, even with a correct checksum. */
 function decodeSeal(text: string): Seal | undefined {
-  let value: unknown
-  try {
-    value = JSON.parse(text)
-  } catch {
-    return undefined
-  }
-  const { format, token, follows, linesBefore } = recordOf(value)
+  const { format, token, follows, linesBefore } = fieldsOf(jsonIn(text))
   if (format !== SEAL_FORMAT || !isToken(token) || !isCount(linesBefore)) return undefined
   if (follows === null) return { token: BigInt(token), follows, linesBefore }
-  const { token: followed, bytes, lines } = recordOf(follows)
+  const { token: followed, bytes, lines } = fieldsOf(follows)
   if (!isToken(followed) || !isCount(bytes) || !isCount(lines)) return undefined
   return { token: BigInt(token), follows: { token: BigInt(followed), bytes, lines }, linesBefore }
-}
-
-function recordOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null ? (value as Readonly<Record<string, unknown>>) : {}
 }
 
 function isToken(value: unknown): value is string {
