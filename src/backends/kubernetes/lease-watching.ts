@@ -8,6 +8,7 @@ import { between } from '../../seams/random.ts'
 import { ApiFailure } from './api-failure.ts'
 import type { LeaseRequests } from './lease-requests.ts'
 import type { KubernetesObject, LeaseVersion } from './lock-format.ts'
+import { jsonIn } from '../../clients/foreign-data.ts'
 
 export interface LeaseWatch {
   readonly requests: LeaseRequests
@@ -140,12 +141,8 @@ async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>):
 
 /** Handles one event, and returns undefined if the watch should continue. */
 function handle(watch: LeaseWatch, line: string, at: (version: string) => void): WatchEnd | undefined {
-  let event: { readonly type?: unknown; readonly object?: unknown }
-  try {
-    event = JSON.parse(line) as typeof event
-  } catch {
-    return 'failed'
-  }
+  const event = jsonIn(line) as { readonly type?: unknown; readonly object?: unknown } | undefined
+  if (event === undefined) return 'failed'
   const object = (event.object ?? {}) as KubernetesObject & { readonly code?: unknown }
   if (event.type === 'ERROR') return object.code === 410 ? 'expired' : 'failed'
   const version = object.metadata?.resourceVersion
