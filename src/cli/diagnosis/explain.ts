@@ -1,16 +1,18 @@
 /** Formats errors for the terminal: first the cause, then what to do. */
-import { isMandateError } from '../../errors.ts'
+import { causesOf, isMandateError } from '../../errors.ts'
 import { printable } from '../../input/control-characters.ts'
 import { UsageError } from '../terminal/exit-codes.ts'
 import { readable } from '../terminal/error-text.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 import { advice, fixOf } from './advice.ts'
 
+const CAUSES_SHOWN = 4
+
 /** Returns the message, its causes and the fix. Only a bug gets a stack trace. */
 export function explain(error: unknown): string {
   const message = messageOf(error)
   const lines = [`mandate: ${message}`]
-  const causes = causesOf(error).map(printable)
+  const causes = causesOf(error).slice(0, CAUSES_SHOWN).map(readable).map(printable)
   // A message may end with the text of its cause.
   for (const [index, cause] of causes.entries())
     if (!(causes[index - 1] ?? message).endsWith(`: ${cause}`)) lines.push(`  because: ${cause}`)
@@ -43,14 +45,4 @@ function messageOf(error: unknown): string {
 /** The lines of the stack without the message. */
 function stackOf(error: Error): string[] {
   return (error.stack ?? '').split('\n').filter((line) => /^\s+at /.test(line))
-}
-
-function causesOf(error: unknown): string[] {
-  const causes: string[] = []
-  let next = error instanceof Error ? error.cause : undefined
-  while (next !== undefined && causes.length < 4) {
-    causes.push(readable(next))
-    next = next instanceof Error ? next.cause : undefined
-  }
-  return causes
 }
