@@ -12,6 +12,7 @@ export function withFlags(command: string, flags: readonly string[]): string {
   return [command.slice(0, end), ...flags.map(quoted)].join(' ') + command.slice(end)
 }
 
-function quoted(word: string): string {
+/** Quotes a word, unless the shell would leave it as it is. */
+export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`
 }

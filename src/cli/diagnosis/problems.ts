@@ -1,7 +1,7 @@
 /** Everything that is wrong, each with what helps. `mandate status` and `/ui` both open with this list. */
 import { printable } from '../../input/control-characters.ts'
 import { roughDuration } from '../../input/duration.ts'
-import { withFlags } from '../../input/shell-command.ts'
+import { quoted, withFlags } from '../../input/shell-command.ts'
 import { jobCommand } from '../../jobs/names.ts'
 import { FINE, isWrong } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
@@ -215,7 +215,7 @@ function commandRemedy(report: JobReport): Remedy {
   const { name, health, outcome, attempt } = report
   const remedy = remediesFor(report)
   if (health.cause === 'hung')
-    return { advice: 'To stop its command:', command: `mandate resign ${quoted(name)}` }
+    return { advice: 'To stop its command:', command: `mandate resign ${quoted(printable(name))}` }
   if (health.cause === 'late')
     return {
       ...remedy('Check its crontab line, and that cron is running. To see its recent runs:', 'show'),
@@ -240,7 +240,7 @@ function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): P
     headline: `${name} ${headline}`,
     description: `Spread '${name}' ${health.reason}`,
     advice: `${advice} To check again:`,
-    command: `mandate status ${quoted(name)} --check`,
+    command: `mandate status ${quoted(printable(name))} --check`,
   })
   switch (health.cause ?? 'unled-keys') {
     case 'broken-replica': {
@@ -264,9 +264,4 @@ function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): P
 
 export function counted(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
-}
-
-/** People paste these commands into a shell. */
-function quoted(word: string): string {
-  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`
 }
