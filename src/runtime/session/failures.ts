@@ -47,8 +47,8 @@ export function twoLeases(id: string, leaseMs: number, other: number): MandateEr
 }
 
 /** Reports that this process is waiting for another session with the same candidate id, whose process may be dead. */
-export function idInUse(id: string, waitMs: number, hint = ''): BackgroundFailure {
-  const message = `another process has, or had, the id '${id}': waiting up to ${Math.ceil(waitMs / 1000)} s for its session to end. Each process needs an id of its own, even in another election${hint}`
+export function idInUse(id: string, waitMs: number): BackgroundFailure {
+  const message = `another process has, or had, the id '${id}': waiting up to ${Math.ceil(waitMs / 1000)} s for its session to end. Each process needs an id of its own, even in another election`
   return { during: 'opening a session', activity: 'open-session', error: new Error(message) }
 }
 
