@@ -7,27 +7,26 @@ export interface LocalHealthOptions {
   readonly mostMs: number
   /** The time after which a recorded lag has decayed by half. @default 2000 */
   readonly halfLifeMs?: number
-  /** Lags up to this value are normal, and are ignored. @default 5 */
-  readonly usualMs?: number
 }
+
+/** Lags up to this value are normal, and are ignored. */
+const USUAL_MS = 5
 
 export class LocalHealth {
   readonly #mostMs: number
   readonly #halfLifeMs: number
-  readonly #usualMs: number
   #worstMs = 0
   #at = -Infinity
 
-  constructor({ mostMs, halfLifeMs = 2000, usualMs = 5 }: LocalHealthOptions) {
+  constructor({ mostMs, halfLifeMs = 2000 }: LocalHealthOptions) {
     this.#mostMs = mostMs
     this.#halfLifeMs = halfLifeMs
-    this.#usualMs = usualMs
   }
 
   /** A timer fired `lateMs` after it was due. */
   late(lateMs: number, now: number): void {
     const worstMs = Math.min(lateMs, this.#mostMs)
-    if (worstMs <= this.#usualMs || worstMs < this.marginMs(now)) return
+    if (worstMs <= USUAL_MS || worstMs < this.marginMs(now)) return
     this.#worstMs = worstMs
     this.#at = now
   }
@@ -35,12 +34,12 @@ export class LocalHealth {
   /** Returns the margin to add to a timeout that starts now. */
   marginMs(now: number): number {
     const faded = this.#worstMs * 0.5 ** (Math.max(0, now - this.#at) / this.#halfLifeMs)
-    return faded > this.#usualMs ? faded : 0
+    return faded > USUAL_MS ? faded : 0
   }
 
   /** Returns how long to wait after a timer fired late, before concluding that another peer is silent. */
   graceMs(lateMs: number): number {
-    return lateMs > this.#usualMs ? Math.min(lateMs, this.#mostMs) : 0
+    return lateMs > USUAL_MS ? Math.min(lateMs, this.#mostMs) : 0
   }
 
   /** Whether this process lagged after `since`, in which case its observations of other peers are unreliable. */
