@@ -74,12 +74,6 @@ export class JuteReader {
     return this.#bytes.readBigInt64BE(this.#take(8, 'a long'))
   }
 
-  bool(): boolean {
-    const value = this.#bytes[this.#take(1, 'a flag')]
-    if (value !== 0 && value !== 1) throw protocolError(`a flag is ${value}, not 0 or 1`)
-    return value === 1
-  }
-
   /** The server writes null as length -1. It is read as empty. */
   buffer(): Buffer {
     const length = this.int()
