@@ -2,7 +2,8 @@
  * `tuning: 'adaptive'` at one peer. A leader measures the links to its followers, and decides how often it sends
  * heartbeats. A follower measures the heartbeats that it receives. Each peer also measures how late its own timers are.
  */
-import { phiDetector, type PhiDetector } from '../../protocols/detector/phi.ts'
+import type { Detector } from '../../protocols/detector/detector.ts'
+import { phiDetector } from '../../protocols/detector/phi.ts'
 import { LocalHealth } from '../../protocols/detector/local-health.ts'
 import { HeartbeatTuner, type HeartbeatTuning } from '../../protocols/detector/heartbeat-tuner.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -30,7 +31,7 @@ export function tuningOf({ self, peers, timing, tuning }: PeerOptions): Tuning |
 export class Tuning {
   readonly #options: TuningOptions
   readonly #health: LocalHealth
-  readonly #heard: PhiDetector
+  readonly #heard: Detector
   #heardAt = -Infinity
   /** The term and the round of the newest heartbeat. */
   #term = 0

@@ -157,8 +157,11 @@ describe('phi detector', () => {
         (gaps, threshold) => {
           const detector = phiDetector({ leastMs: 0, mostMs: 1e9, minDeviationMs: 1, threshold })
           hear(detector, gaps)
-          expect(detector.phi(detector.silenceMs)).toBeCloseTo(threshold, 6)
-          expect(detector.phi(detector.silenceMs - 1)).toBeLessThan(threshold)
+          const mean = gaps.reduce((sum, gap) => sum + gap) / gaps.length
+          const deviation = Math.hypot(...gaps.map((gap) => gap - mean)) / Math.sqrt(gaps.length)
+          const phi = (silenceMs: number) => phiOf((silenceMs - mean) / Math.max(1, deviation))
+          expect(phi(detector.silenceMs)).toBeCloseTo(threshold, 6)
+          expect(phi(detector.silenceMs - 1)).toBeLessThan(threshold)
         },
       ),
     )
@@ -169,14 +172,6 @@ describe('phi detector', () => {
     hear(detector, every(50, 1000))
     // Without a minimum deviation the first late heartbeat would seem impossible.
     expect(detector.silenceMs).toBeGreaterThan(50 + 5 * 5)
-  })
-
-  it('adds the acceptable pause', () => {
-    const options = { leastMs: 0, mostMs: 1e9, minDeviationMs: 5 }
-    const [plain, patient] = [phiDetector(options), phiDetector({ ...options, acceptablePauseMs: 300 })]
-    hear(plain, every(50, 50))
-    hear(patient, every(50, 50))
-    expect(patient.silenceMs).toBeCloseTo(plain.silenceMs + 300, 6)
   })
 
   it('forgets gaps that are older than its window', () => {

@@ -1,11 +1,10 @@
 /**
  * The phi accrual detector (Hayashibara et al. 2004): phi = -log10 P(a gap is longer than this silence), if gaps are
  * normally distributed with the mean and deviation of the newest ones. At phi 8, one suspicion in a hundred million
- * would be wrong. Real gaps are not normally distributed, so there are four limits:
+ * would be wrong. Real gaps are not normally distributed, so there are three limits:
  *
  * - **A minimum deviation.** On a quiet network the deviation tends to 0, and a heartbeat that is a millisecond late
  *   would be suspicious (Akka: `min-std-deviation`).
- * - **An acceptable pause**, which is added to the mean, for example for garbage collection.
  * - **A warm-up.** Until there are enough samples, the timeout is the upper bound.
  * - **A bounded window**, so that a long calm period does not hide a change.
  */
@@ -16,31 +15,18 @@ export interface PhiOptions extends SilenceBounds {
   readonly threshold?: number
   /** The lower bound for the deviation. Must be positive. */
   readonly minDeviationMs: number
-  /** @default 0 */
-  readonly acceptablePauseMs?: number
   /** How many of the most recent gaps are used. @default 100 */
   readonly windowSize?: number
   /** Until this many gaps have been measured, the timeout is `mostMs`. @default 8 */
   readonly minSamples?: number
 }
 
-export interface PhiDetector extends Detector {
-  /** Returns the suspicion level for a silence of this length, or 0 until there are enough samples. */
-  phi(silenceMs: number): number
-}
-
-export function phiDetector(options: PhiOptions): PhiDetector {
-  const { threshold = 8, minDeviationMs, acceptablePauseMs = 0, windowSize = 100, minSamples = 8 } = options
+export function phiDetector(options: PhiOptions): Detector {
+  const { threshold = 8, minDeviationMs, windowSize = 100, minSamples = 8 } = options
   const deviations = deviationsOf(threshold)
   const gaps = new Gaps()
   const window: number[] = []
   let next = 0
-  const model = (): { readonly mean: number; readonly deviation: number } => {
-    // Recomputed each time, because running sums lose precision.
-    const mean = window.reduce((sum, gap) => sum + gap, 0) / window.length
-    const variance = window.reduce((sum, gap) => sum + (gap - mean) ** 2, 0) / window.length
-    return { mean: mean + acceptablePauseMs, deviation: Math.max(minDeviationMs, Math.sqrt(variance)) }
-  }
   return {
     heard(now) {
       const gap = gaps.endedBy(now)
@@ -56,13 +42,11 @@ export function phiDetector(options: PhiOptions): PhiDetector {
     },
     get silenceMs() {
       if (window.length < minSamples) return withinBounds(options.mostMs, options)
-      const { mean, deviation } = model()
+      // Recomputed each time, because running sums lose precision.
+      const mean = window.reduce((sum, gap) => sum + gap, 0) / window.length
+      const variance = window.reduce((sum, gap) => sum + (gap - mean) ** 2, 0) / window.length
+      const deviation = Math.max(minDeviationMs, Math.sqrt(variance))
       return withinBounds(mean + deviations * deviation, options)
-    },
-    phi(silenceMs) {
-      if (window.length < minSamples) return 0
-      const { mean, deviation } = model()
-      return phiOf((silenceMs - mean) / deviation)
     },
   }
 }
