@@ -14,6 +14,7 @@ import { delaysChange, type SilentSession } from './expiry-first.ts'
 import type { PiggybackSender } from './piggyback-sender.ts'
 import type { RaftRunner } from './raft-runner.ts'
 import { nextChange, type MemberHealth, type WantedVoters } from './replacement.ts'
+import { isSameSet } from '../roster/next-step.ts'
 
 /** The same limit as for a peer list. */
 const VOTERS_MAX = 63
@@ -99,7 +100,7 @@ export class MemberChanges {
     }
     if (raft.role.name !== 'leader') return false
     const { voters, learners, disks } = membersOf(raft)
-    if (textOf(wanted) !== textOf(before) || !isSame(list, this.#list)) {
+    if (textOf(wanted) !== textOf(before) || !isSameSet(list, this.#list)) {
       this.#change({ voters, learners, ...(disks && { disks }), wanted, list })
       return false
     }
@@ -121,7 +122,7 @@ export class MemberChanges {
   /** The peer list that this process was started with, if it differs from the one in the log. */
   get #newList(): Readonly<Record<PeerId, string>> | undefined {
     const { listed } = this.#options
-    return listed === undefined || isSame(Object.keys(listed), this.#list) ? undefined : listed
+    return listed === undefined || isSameSet(Object.keys(listed), this.#list) ? undefined : listed
   }
 
   /** Reports this process's peer list to the leader, until the log has that list. */
@@ -150,11 +151,11 @@ export class MemberChanges {
       (list) => list !== undefined,
     )
     const agreeing = (list: object): number =>
-      lists.filter((other) => isSame(Object.keys(other), Object.keys(list))).length
+      lists.filter((other) => isSameSet(Object.keys(other), Object.keys(list))).length
     const newList = lists.find((list) => agreeing(list) >= this.#votersNeededFor(list))
     if (newList === undefined) return
     const ids = Object.keys(newList)
-    if (isSame(ids, this.#list)) return
+    if (isSameSet(ids, this.#list)) return
     // Add only the peers that are new in the list, because an operator may have removed some of the others since.
     const [wanted, before] = [this.#wanted, this.#list]
     const add = Object.entries(newList).filter(
@@ -228,7 +229,3 @@ export class MemberChanges {
 
 const textOf = (peers: Readonly<Record<PeerId, string>>): string =>
   JSON.stringify(Object.entries(peers).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-
-function isSame(one: readonly PeerId[], other: readonly PeerId[]): boolean {
-  return one.length === other.length && one.every((peer) => other.includes(peer))
-}
