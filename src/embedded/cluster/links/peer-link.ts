@@ -37,7 +37,6 @@ export interface LinkEvents {
 }
 
 export interface LinkOptions {
-  readonly peer: string
   readonly address: string
   readonly hello: (lane: Lane) => Frame
   /** Returns why the answering process is not the expected one, or undefined if it is. */

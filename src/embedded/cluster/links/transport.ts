@@ -231,7 +231,6 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
   #linkTo(peer: string, address: string): PeerLink {
     const { self, connector, clock, random, peers, heartbeatMs } = this.#options
     return new PeerLink({
-      peer,
       connector,
       clock,
       random,
