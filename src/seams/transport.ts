@@ -56,9 +56,6 @@ export interface ClientEvents<ToClient> {
 
 /** A client's end of its connection to one peer. */
 export interface ClientConnection<FromClient> {
-  /** The peer that answered. */
-  readonly peer: string
-  readonly cluster: string
   /** The current peers' addresses by id. If absent, those that the client was started with still apply. */
   readonly peers?: Readonly<Record<string, string>> | undefined
   /** Sends a message, which is lost if the connection breaks. @throws LIMIT_EXCEEDED if it does not fit in a frame */

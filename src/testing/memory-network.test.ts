@@ -157,7 +157,6 @@ describe('memoryNetwork clients', () => {
     const world = await pair()
     const seen: string[] = []
     const client = await connect(world, seen)
-    expect(client.peer).toBe('a')
     client.send('hello')
     world.clock.advance(1)
     world.a.sendToClient(1, 'welcome')

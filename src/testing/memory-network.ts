@@ -292,8 +292,6 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
         }),
     })
     return {
-      peer: server.peer,
-      cluster,
       send(message): void {
         const copy = copyOf(message)
         if (!connections.has(close)) return

@@ -53,8 +53,6 @@ export function connectClientOf<FromHolder, ToHolder>(
             maxGatewayBytes,
           )
           resolve({
-            peer: welcome.peer,
-            cluster: welcome.cluster,
             peers: welcome.peers,
             send: (message) =>
               connection.send({ type: 'message', payload: sendable(wire.fromHolders.encode(message)) }),

@@ -551,7 +551,6 @@ describe('connectClient', () => {
     const peers = await peerTable('a')
     const a = await startPeer(peers, 'a')
     const { client, messages, ends } = await openClient(peers.a, 'test')
-    expect([client.peer, client.cluster]).toEqual(['a', 'test'])
     client.send({ type: 'observe', id: 1, election: 'e' })
     await until(() => a.seen.includes('client 1: observe'), 'the request')
     const granted: GatewayMessage = { type: 'granted', session: 's', election: 'e', token: 2n ** 60n }
