@@ -134,7 +134,7 @@ describe('acknowledging (A2)', () => {
   })
 
   it('refuses sessions that ended before the snapshot it started from', () => {
-    start({ openedThrough: 50 })
+    voter.openedThrough = 50
     expect(keepalive('s', 50, 1)).toEqual([refusal('s', 50, 'closed')])
     expect(keepalive('s', 51, 1)).toEqual([ack('s', 51)])
   })

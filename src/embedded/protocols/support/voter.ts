@@ -35,11 +35,6 @@ export interface VoterOptions {
   readonly startedAt: number
   /** The withdrawals recovered from disk, in any order. */
   readonly withdrawals: readonly Withdrawal[]
-  /**
-   * The last log index that the snapshot covers. An `opened` input follows for each session in the snapshot.
-   * @default 0, which means that the whole log is replayed
-   */
-  readonly openedThrough?: number
 }
 
 interface OpenSession {
@@ -68,6 +63,7 @@ export interface Voter {
   readonly withdrawn: Map<SessionKey, Withdrawn>
   /** Withdrawal requests that this voter may not grant yet. Holds the requested epoch by session and by peer. */
   readonly parked: Map<SessionKey, Map<PeerId, number>>
+  /** The log index up to which every opening is known, from a snapshot or from the log. */
   openedThrough: number
   persisted: number
   wakeAt: number | null
@@ -89,7 +85,7 @@ export function createVoter(options: VoterOptions): Voter {
     sessions: new Map(),
     withdrawn,
     parked: new Map(),
-    openedThrough: options.openedThrough ?? 0,
+    openedThrough: 0,
     persisted: 0,
     wakeAt: null,
   }
