@@ -44,7 +44,7 @@ export class Tuning {
     const [mostMs] = electionTimeoutMs
     this.#options = options
     this.#intervalMs = beatMs
-    this.#health = new LocalHealth({ mostMs })
+    this.#health = new LocalHealth(mostMs)
     // A tenth of the interval. Smaller deviations come from the processes, not from the network.
     this.#heard = phiDetector({ leastMs: heartbeatMs, mostMs, minDeviationMs: beatMs / 10, windowSize: 50 })
   }

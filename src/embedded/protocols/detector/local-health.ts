@@ -1,26 +1,20 @@
+/** The time after which a recorded lag has decayed by half. */
+const HALF_LIFE_MS = 2000
+/** Lags up to this value are normal, and are ignored. */
+const USUAL_MS = 5
+
 /**
  * Tracks how late this process's timers have fired. To a slow process, other peers look slow, so it adds its own lag to
  * its timeouts (Lifeguard).
  */
-export interface LocalHealthOptions {
-  /** Lags are capped at this value. */
-  readonly mostMs: number
-  /** The time after which a recorded lag has decayed by half. @default 2000 */
-  readonly halfLifeMs?: number
-}
-
-/** Lags up to this value are normal, and are ignored. */
-const USUAL_MS = 5
-
 export class LocalHealth {
   readonly #mostMs: number
-  readonly #halfLifeMs: number
   #worstMs = 0
   #at = -Infinity
 
-  constructor({ mostMs, halfLifeMs = 2000 }: LocalHealthOptions) {
+  /** Lags are capped at `mostMs`. */
+  constructor(mostMs: number) {
     this.#mostMs = mostMs
-    this.#halfLifeMs = halfLifeMs
   }
 
   /** A timer fired `lateMs` after it was due. */
@@ -33,7 +27,7 @@ export class LocalHealth {
 
   /** Returns the margin to add to a timeout that starts now. */
   marginMs(now: number): number {
-    const faded = this.#worstMs * 0.5 ** (Math.max(0, now - this.#at) / this.#halfLifeMs)
+    const faded = this.#worstMs * 0.5 ** (Math.max(0, now - this.#at) / HALF_LIFE_MS)
     return faded > USUAL_MS ? faded : 0
   }
 
