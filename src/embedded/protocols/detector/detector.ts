@@ -24,6 +24,9 @@ export interface SilenceBounds {
   readonly mostMs: number
 }
 
+/** Until this many gaps have been measured, the timeout is `mostMs`. */
+export const SAMPLES_MIN = 8
+
 export function withinBounds(silenceMs: number, { leastMs, mostMs }: SilenceBounds): number {
   // Written so that NaN also yields a bound. A timeout of NaN would never be reached.
   return silenceMs >= leastMs ? Math.min(silenceMs, mostMs) : Math.min(leastMs, mostMs)

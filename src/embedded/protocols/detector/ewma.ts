@@ -1,8 +1,10 @@
-import { Gaps, withinBounds, type Detector, type SilenceBounds } from './detector.ts'
+import { Gaps, SAMPLES_MIN, withinBounds, type Detector, type SilenceBounds } from './detector.ts'
 
 /** The weights of a new sample in TCP (RFC 6298 §2). */
 const meanWeight = 1 / 8
 const deviationWeight = 1 / 4
+/** How many deviations are added to the mean gap, as in TCP's retransmission timer. */
+const DEVIATIONS = 4
 
 /** A running mean and mean deviation of about the last few dozen samples. */
 export class Ewma {
@@ -43,16 +45,8 @@ export class Ewma {
   }
 }
 
-export interface EwmaOptions extends SilenceBounds {
-  /** How many deviations to add to the mean gap. @default 4, as in TCP's retransmission timer */
-  readonly deviations?: number
-  /** Until this many gaps have been measured, the timeout is `mostMs`. @default 8 */
-  readonly minSamples?: number
-}
-
 /** Suspects a peer whose silence exceeds the mean gap by several deviations. Adapts within about ten messages. */
-export function ewmaDetector(options: EwmaOptions): Detector {
-  const { deviations = 4, minSamples = 8 } = options
+export function ewmaDetector(bounds: SilenceBounds): Detector {
   const gaps = new Gaps()
   const estimate = new Ewma()
   return {
@@ -66,8 +60,8 @@ export function ewmaDetector(options: EwmaOptions): Detector {
       estimate.reset()
     },
     get silenceMs() {
-      if (estimate.samples < minSamples) return withinBounds(options.mostMs, options)
-      return withinBounds(estimate.mean + deviations * estimate.deviation, options)
+      if (estimate.samples < SAMPLES_MIN) return withinBounds(bounds.mostMs, bounds)
+      return withinBounds(estimate.mean + DEVIATIONS * estimate.deviation, bounds)
     },
   }
 }

@@ -8,7 +8,7 @@
  * - **A warm-up.** Until there are enough samples, the timeout is the upper bound.
  * - **A bounded window**, so that a long calm period does not hide a change.
  */
-import { Gaps, withinBounds, type Detector, type SilenceBounds } from './detector.ts'
+import { Gaps, SAMPLES_MIN, withinBounds, type Detector, type SilenceBounds } from './detector.ts'
 
 export interface PhiOptions extends SilenceBounds {
   /** @default 8 */
@@ -17,12 +17,10 @@ export interface PhiOptions extends SilenceBounds {
   readonly minDeviationMs: number
   /** How many of the most recent gaps are used. @default 100 */
   readonly windowSize?: number
-  /** Until this many gaps have been measured, the timeout is `mostMs`. @default 8 */
-  readonly minSamples?: number
 }
 
 export function phiDetector(options: PhiOptions): Detector {
-  const { threshold = 8, minDeviationMs, windowSize = 100, minSamples = 8 } = options
+  const { threshold = 8, minDeviationMs, windowSize = 100 } = options
   const deviations = deviationsOf(threshold)
   const gaps = new Gaps()
   const window: number[] = []
@@ -41,7 +39,7 @@ export function phiDetector(options: PhiOptions): Detector {
       next = 0
     },
     get silenceMs() {
-      if (window.length < minSamples) return withinBounds(options.mostMs, options)
+      if (window.length < SAMPLES_MIN) return withinBounds(options.mostMs, options)
       // Recomputed each time, because running sums lose precision.
       const mean = window.reduce((sum, gap) => sum + gap, 0) / window.length
       const variance = window.reduce((sum, gap) => sum + (gap - mean) ** 2, 0) / window.length
