@@ -16,7 +16,7 @@ import { readable } from '../terminal/error-text.ts'
 import { reportSparingly } from '../diagnosis/throttled-report.ts'
 import { print, printJson, tell } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
-import { onAbort } from '../../waiting/abort.ts'
+import { orAborted } from '../../waiting/abort.ts'
 import { backendFrom } from '../../url/backend-from.ts'
 
 export async function peer(context: CommandContext): Promise<number> {
@@ -71,7 +71,7 @@ export async function peer(context: CommandContext): Promise<number> {
     watch?.start()
     // If the peer has stopped, this process is useless. It exits, so that its supervisor can restart it once the disk
     // has room.
-    await Promise.race([stopped, aborted(failure.signal)])
+    await orAborted(stopped, failure.signal)
     health.stop()
     watch?.stop()
     await backend.close()
@@ -92,10 +92,6 @@ interface Identity {
 function readyLine({ id, address, dataDir }: Identity, url: string | undefined): string {
   const http = url === undefined ? '' : `, metrics on ${url}/metrics`
   return `peer ${id} is ready on ${address}, data in ${dataDir || 'memory'}${http}`
-}
-
-function aborted(signal: AbortSignal): Promise<void> {
-  return new Promise((resolve) => onAbort(signal, () => resolve()))
 }
 
 function identityOf(description: BackendDescription): Identity {
