@@ -14,6 +14,7 @@ import { markOf } from './read-only-backend.ts'
 import { shareOf } from './spread-reports.ts'
 import type { SpreadReport } from './spread-reports.ts'
 import { PREFIX_HINT } from './store-reader.ts'
+import { timeText } from '../terminal/time-text.ts'
 
 /** The tables and `--json` show the rest. */
 const PROBLEMS_MAX = 20
@@ -98,12 +99,12 @@ function jobTable({ jobs, name: wanted, at }: StatusFindings): string {
   const rows = problemsFirst(jobs).map((report) => [
     ...unlessNamed(report.name),
     report.job,
-    timeText(report.tick),
+    timeText(report.tick) || '-',
     report.attempt > 1 ? `${report.outcome} (attempt ${report.attempt})` : (report.outcome ?? '-'),
     report.replica ?? '-',
     span(runningTimeOf(report, at)),
-    timeText(report.lastSuccessAt),
-    timeText(report.pausedAt === null ? report.nextTick : null),
+    timeText(report.lastSuccessAt) || '-',
+    timeText(report.pausedAt === null ? report.nextTick : null) || '-',
     report.health.state,
     report.error?.trimEnd() ?? '-',
   ])
@@ -170,10 +171,6 @@ function electionTable(elections: readonly ElectionReport[]): string {
 
 function span(ms: number | null): string {
   return ms === null ? '-' : roughDuration(ms)
-}
-
-function timeText(ms: number | null): string {
-  return ms === null ? '-' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
 function ago(ms: number | null): string {

@@ -5,6 +5,7 @@ import type { CommandRecord } from '../../../jobs/command-record.ts'
 import type { FailedRun } from '../../../jobs/dismissal.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { table } from '../../terminal/table.ts'
+import { timeText } from '../../terminal/time-text.ts'
 
 const HISTORY_COLUMNS = ['TICK', 'OUTCOME', 'ATTEMPT', 'REPLICA', 'DURATION', 'ERROR']
 
@@ -38,10 +39,6 @@ export function describeDismissal(job: string, run: FailedRun | undefined): stri
   if (run === undefined) return `job '${job}' has no failure to dismiss`
   const what = run.outcome === 'missed' ? 'missed tick' : `${run.outcome} run`
   return `the ${what} of ${timeText(run.tick)} is dismissed. Job '${job}' is a problem again if a later run fails`
-}
-
-export function timeText(ms: number | null): string {
-  return ms === null ? '' : new Date(ms).toISOString().replace(/\.\d+Z$/, 'Z')
 }
 
 function latestRun(record: JobRecord, when: (ms: number | null) => string | null): string {

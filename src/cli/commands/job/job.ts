@@ -13,10 +13,11 @@ import { openReader } from '../../diagnosis/read-only-backend.ts'
 import { jobSettings } from '../../operator/settings.ts'
 import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
 import { print, printJson, tell } from '../../terminal/streams.ts'
-import { describeDismissal, describeJob, timeText } from './describe.ts'
+import { describeDismissal, describeJob } from './describe.ts'
 import { actOnCommand } from './remote-command.ts'
 import { done, LOOK_MS, RemoteJob, type JobResult } from './remote-job.ts'
 import { triggerAndWait } from './trigger.ts'
+import { timeText } from '../../terminal/time-text.ts'
 
 type Action = (remote: RemoteJob, waitMs: number) => Promise<JobResult>
 

@@ -4,7 +4,7 @@ import { formatDuration, roughDuration } from '../../../input/duration.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import { tell } from '../../terminal/streams.ts'
-import { timeText } from './describe.ts'
+import { timeText } from '../../terminal/time-text.ts'
 import { LOOK_MS, type JobResult, type RemoteJob } from './remote-job.ts'
 
 /**
