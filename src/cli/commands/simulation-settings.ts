@@ -1,6 +1,7 @@
 /** The settings of `simulate` and `compare`. They are separate so that `--help` does not load the simulator. */
 import { anyText, duration, oneOf, toggle, wholeNumber, type SettingTable } from '../config/setting.ts'
 import type { Parsed } from '../../input/values.ts'
+import { demoSettings } from './tool-settings.ts'
 
 const FAULTS = ['none', 'network', 'disk', 'process', 'clock', 'api', 'all', 'storm'] as const
 type Fault = (typeof FAULTS)[number]
@@ -112,12 +113,7 @@ export const compareSettings = {
     fallback: 1,
     ...wholeNumber(0, 2 ** 32 - 1),
   },
-  timing: {
-    flag: '--timing <preset>',
-    help: 'the timing preset: fast or default',
-    fallback: 'fast',
-    ...oneOf('timing', ['fast', 'default']),
-  },
+  timing: demoSettings.timing,
 } satisfies SettingTable
 
 function parseRunTime(text: string): Parsed<number> {
