@@ -60,5 +60,11 @@ it('with the option lease, the one election is not taken for a spread', async ()
   const { backend, reader, renew } = await readerOnStage({ lease: 'billing' })
   renew(0, 137)
   expect(await createElection({ name: 'x.spread.plan', backend }).current()).toMatchObject({ type: 'led' })
-  expect(await reader.named('x')).toEqual({ jobs: [], spreads: [], failures: [], readFailure: null })
+  expect(await reader.named('x')).toEqual({
+    jobs: [],
+    emptyLists: [],
+    spreads: [],
+    failures: [],
+    readFailure: null,
+  })
 })
