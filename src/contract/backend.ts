@@ -50,6 +50,7 @@ export interface BackgroundFailure {
     | 'await-quorum'
     | 'release'
     | 'close-session'
+    | 'health-check'
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true

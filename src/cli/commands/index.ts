@@ -29,6 +29,13 @@ const optionalHttp = [
   settings.httpInsecure,
 ]
 
+const healthTiming = [
+  settings.healthInterval,
+  settings.healthTimeout,
+  settings.healthFailures,
+  settings.healthSuccesses,
+]
+
 const runSettings = [
   settings.id,
   settings.priority,
@@ -47,10 +54,7 @@ const runSettings = [
   settings.shell,
   settings.killSignal,
   settings.health,
-  settings.healthInterval,
-  settings.healthTimeout,
-  settings.healthFailures,
-  settings.healthSuccesses,
+  ...healthTiming,
   settings.logLevel,
   settings.logFormat,
 ]
@@ -69,6 +73,8 @@ const serveSettings = [
   settings.livezTolerance,
   settings.compat,
   settings.observe,
+  settings.healthUrl,
+  ...healthTiming,
   settings.logLevel,
   settings.logFormat,
 ]
@@ -97,7 +103,7 @@ export const commands: readonly CommandSpec[] = [
     campaigns: true,
     settings: [...serveSettings, backend, self, data, config, json, ...Object.values(oldFlags)],
     examples: [
-      'mandate serve billing --backend k8s://jobs',
+      'mandate serve billing --backend k8s://jobs --health-url http://127.0.0.1:8080/healthz',
       'curl -fsS http://127.0.0.1:4040/leader && ./only-on-the-leader',
       'mandate serve --observe --backend postgres://app@db.example/shop',
       'mandate serve --compat leader-elector --election=billing --http=localhost:4040',

@@ -18,6 +18,7 @@ export interface ServeSettingValues {
   readonly livezTolerance: number
   readonly compat: Compat | undefined
   readonly observe: boolean
+  readonly healthUrl: string | undefined
 }
 
 export const serveSettings: {
@@ -77,6 +78,22 @@ export const serveSettings: {
     path: 'serve.observe',
     ...toggle,
   },
+  healthUrl: {
+    flag: '--health-url <url>',
+    help: 'campaign only while a GET of this URL answers with 2xx; it must do so on standbys too',
+    path: 'health.url',
+    parse: parseHealthUrl,
+    show: (url) => url.replace(/\?.*/s, `?${hidden}`),
+  },
+}
+
+/** The problems do not quote the URL, because it may hold a secret. */
+function parseHealthUrl(text: string): Parsed<string> {
+  const url = URL.canParse(text) ? new URL(text) : undefined
+  if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
+    return { ok: false, problem: 'it is not an HTTP URL: write it as http://127.0.0.1:8080/healthz' }
+  if (url.username === '' && url.password === '') return { ok: true, value: text }
+  return { ok: false, problem: 'it contains a user name or password: use an endpoint that needs no login' }
 }
 
 function parseTokenFile(text: string): Parsed<string> {

@@ -190,7 +190,7 @@ export const settings: { readonly [Key in SettingKey]: FileSetting<SettingValues
   },
   healthTimeout: {
     flag: '--health-timeout <duration>',
-    help: 'a health check that takes longer is killed and counts as failed',
+    help: 'a health check that takes longer is aborted and counts as failed',
     path: 'health.timeout',
     fallback: 1000,
     ...duration,

@@ -1,7 +1,7 @@
 /** Runs the command of `--health` as the health check of `run`. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { healthSettings, HealthWatch } from '../../../election/health.ts'
-import { readable } from '../../terminal/error-text.ts'
+import { healthOptions } from '../../config/health-settings.ts'
 import { healthCommand } from './health-command.ts'
 import { unmarked } from './process-tree.ts'
 import type { RunLog } from './run-log.ts'
@@ -12,17 +12,7 @@ export function healthWatch(plan: RunPlan, backend: Backend<Guarantee>, log: Run
   if (plan.health === undefined) return null
   // The check gets no token, because it runs whether or not this process leads.
   const env = { ...unmarked(process.env), MANDATE_ELECTION: plan.election, MANDATE_ID: plan.id }
-  const settings = healthSettings(
-    {
-      check: healthCommand(plan.health, env),
-      intervalMs: plan.healthInterval,
-      timeoutMs: plan.healthTimeout,
-      failures: plan.healthFailures,
-      successes: plan.healthSuccesses,
-    },
-    'health',
-  )
-  const report = ({ error }: { readonly error: unknown }): void =>
-    log.warn('unhealthy', `unhealthy, so this candidate does not campaign: ${readable(error)}`)
+  const settings = healthSettings(healthOptions(healthCommand(plan.health, env), plan), 'health')
+  const report = ({ error }: { readonly error: unknown }): void => log.unhealthy(error)
   return new HealthWatch(settings, { clock: backend.env.clock, report }, 'health check')
 }

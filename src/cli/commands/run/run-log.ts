@@ -1,5 +1,6 @@
 /** The log of `run` and `serve`, written to stderr in the background, as plain text or NDJSON. */
 import { paletteFor } from '../../terminal/colour.ts'
+import { readable } from '../../terminal/error-text.ts'
 import { printable, printableJson } from '../../../input/control-characters.ts'
 import { flushLogs, stderrQueue } from '../../terminal/log-queue.ts'
 import { hideSecrets } from '../../../input/secrets.ts'
@@ -99,6 +100,10 @@ export class RunLog {
       'settings',
       'this leader is repeatedly presumed dead: use time mode, or give all peers and clients of a cluster the same `timing`',
     )
+  }
+
+  unhealthy(cause: unknown): void {
+    this.warn('unhealthy', `unhealthy, so this candidate does not campaign: ${readable(cause)}`)
   }
 
   /** Logs a problem that may be temporary, such as a missing quorum. */

@@ -10,6 +10,7 @@ import { requireBackend, resolveConfig, valuesOf } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'
 import { formatDuration } from '../../../input/duration.ts'
 import { checkElectionName } from '../../config/election-name.ts'
+import { unusedHealthSettings } from '../../config/health-settings.ts'
 import { exitCode, exitCodeOf, UsageError } from '../../terminal/exit-codes.ts'
 import { httpAccessIfAsked } from '../../http/access.ts'
 import { explain } from '../../diagnosis/explain.ts'
@@ -149,10 +150,7 @@ async function start(
     log.warn('settings', shortWaitWarning)
   if (isEmbedded(description) && plan.wait !== undefined && isVoterOfSeveral(description))
     log.warn('settings', leavingVoterWarning)
-  const { healthInterval, healthTimeout, healthFailures, healthSuccesses } = resolved
-  for (const { source } of [healthInterval, healthTimeout, healthFailures, healthSuccesses])
-    if (plan.health === undefined && source.startsWith('flag '))
-      log.warn('settings', `the ${source} has no effect: add --health COMMAND`)
+  for (const text of unusedHealthSettings(resolved, 'run')) log.warn('settings', text)
   for (const { source } of [resolved.retryFailed, resolved.overdueAfter])
     if (plan.oncePer === undefined && source.startsWith('flag '))
       log.warn('settings', `the ${source} has no effect: add --once-per WINDOW`)

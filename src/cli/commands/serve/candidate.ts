@@ -72,6 +72,11 @@ export class ServedCandidate {
     return this.leads() === undefined ? 0 : (this.#leadership?.remainingMs() ?? 0)
   }
 
+  /** Whether a program may still act on an earlier response. The lease is kept until then. */
+  get hasValidPermit(): boolean {
+    return this.#options.clock.monotonicMs() < this.#lastPermitEndMs
+  }
+
   /** From now on, this candidate reports that it does not lead. */
   stopAnswering(): void {
     this.#isStopping = true

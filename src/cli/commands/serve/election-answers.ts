@@ -157,9 +157,11 @@ export class ElectionAnswers {
   }
 
   #facts(): LivenessFacts {
+    const { candidate } = this.#options
     return {
       nowMs: performance.now(),
-      leads: this.#options.candidate?.leads() !== undefined,
+      // A former leader that waits for its last permit to expire is not stuck.
+      leads: candidate?.leads() !== undefined || candidate?.hasValidPermit === true,
       isNamed: this.#view.namesCandidate,
       failedAtMs: this.#failedAtMs,
     }

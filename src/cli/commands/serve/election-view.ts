@@ -36,6 +36,7 @@ export interface ViewedCandidate {
   remainingMs(): number
   /** Absent if no program may act on a response, as under `run`, where the command does the leader's work. */
   permit?(): Permit | undefined
+  readonly hasValidPermit?: boolean
 }
 
 export interface ViewOptions {

@@ -5,6 +5,7 @@ import type { CommandContext } from '../../config/command.ts'
 import { fileOf, requireBackend, resolveConfig, valuesOf, wantsJson } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'
 import { checkElectionName } from '../../config/election-name.ts'
+import { unusedHealthSettings } from '../../config/health-settings.ts'
 import { exitCode, exitCodeOf } from '../../terminal/exit-codes.ts'
 import { explain } from '../../diagnosis/explain.ts'
 import { hasTokens } from '../../diagnosis/has-tokens.ts'
@@ -36,6 +37,7 @@ export async function serve(given: CommandContext): Promise<number> {
   try {
     const access = httpAccess(resolved, context, (text) => log.warn('settings', text))
     for (const text of context.warnings ?? []) log.warn('settings', text)
+    for (const text of unusedHealthSettings(resolved, 'serve')) log.warn('settings', text)
     const starting =
       election === undefined
         ? StoreObserver.open({ description: requireBackend(resolved), access, log, json: wantsJson(context) })
@@ -73,6 +75,7 @@ async function startService(
   let service: Service | undefined
   const backend = await backendFrom(description, {
     onBackgroundFailure: (failure) => {
+      if (failure.activity === 'health-check') return log.unhealthy(failure.error)
       service?.backendFailed(failure)
       report(failure)
     },
@@ -89,11 +92,6 @@ async function startService(
   const id = resolved.id.value ?? backend.defaultCandidateId ?? `candidate-${backend.env.random.id()}`
   log.identify(id)
   for (const text of pitfallsOf(description)) log.warn('settings', text)
-  if (resolved.health.value !== undefined && !resolved.observe.value)
-    log.warn(
-      'settings',
-      `the health command (${resolved.health.source}) has no effect: only \`mandate run\` checks it`,
-    )
   const plan = {
     ...valuesOf(resolved),
     id,

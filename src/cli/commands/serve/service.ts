@@ -6,6 +6,7 @@ import type { Leadership } from '../../../election/leadership.ts'
 import { createElection } from '../../../index.ts'
 import type { Election } from '../../../index.ts'
 import { version } from '../../../version.ts'
+import { healthOptions } from '../../config/health-settings.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import { PeerWatch } from '../../http/dashboard/peer-watch.ts'
 import { exitCode, exitCodeOf } from '../../terminal/exit-codes.ts'
@@ -21,6 +22,7 @@ import { printJson } from '../../terminal/streams.ts'
 import { ServedCandidate } from './candidate.ts'
 import type { LeadershipEvent } from './candidate.ts'
 import { ElectionAnswers } from './election-answers.ts'
+import { healthRequest } from './health-url.ts'
 
 export interface ServePlan extends SettingValues {
   readonly election: string
@@ -106,13 +108,16 @@ export class Service {
    */
   async run(stopped: Promise<NodeJS.Signals>): Promise<NodeJS.Signals> {
     const { election: name, id, priority, metadata, exclusivity, leaseMs, validFor, observe } = this.#plan
+    const { healthUrl } = this.#plan
+    const isChecked = healthUrl !== undefined && !observe
+    const health = isChecked ? healthOptions(healthRequest(healthUrl), this.#plan) : undefined
     // Creating the election validates the name and the options before anything is opened.
     const election = createElection({
       name,
       backend: this.#backend,
       exclusivity,
       leaseMs,
-      candidate: { id, priority, metadata },
+      candidate: { id, priority, metadata, health },
       logger: false,
       // Programs may still act on a permit after this process has exited.
       releaseOnExit: false,

@@ -1,0 +1,138 @@
+/** `serve --health-url`: a sidecar campaigns only while its program answers. */
+import { once } from 'node:events'
+import { createServer } from 'node:http'
+import type { RequestListener } from 'node:http'
+import type { AddressInfo } from 'node:net'
+import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { answers, get, led } from './ask.ts'
+import { Cluster, peerIds } from './cluster.ts'
+import { Stage, until } from './processes.ts'
+
+let stage: Stage
+beforeEach(() => void (stage = new Stage()))
+afterEach(() => stage.close())
+
+const inMemory = { MANDATE_BACKEND: 'memory://' }
+const quick = ['--health-interval', '50ms', '--health-failures', '1', '--health-successes', '1']
+/** A busy machine neither ends the lease nor fails a check. */
+const generous = ['--lease', '60s', '--health-timeout', '30s']
+
+const status =
+  (code: number): RequestListener =>
+  (_request, response) =>
+    void response.writeHead(code).end()
+
+/** A program whose handler the test can replace. */
+async function startProgram(handler: RequestListener) {
+  const server = createServer((request, response) => {
+    program.requests.push(request.url ?? '')
+    program.handler(request, response)
+  })
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const stop = (): void => server.close().closeAllConnections()
+  onTestFinished(stop)
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`
+  const program = { handler, url, stop, requests: [] as string[] }
+  return program
+}
+
+async function startSidecar(flags: readonly string[], env: NodeJS.ProcessEnv = inMemory) {
+  const output = ['--http', '127.0.0.1:0', '--json', '--log-format', 'json']
+  const serve = stage.start(['serve', 'billing', ...output, ...flags], env)
+  const log = (): string => serve.stderr
+  await until(() => serve.stdout.includes('\n'), 'the address', log)
+  const { url } = JSON.parse(serve.stdout) as { readonly url: string }
+  const logs = (text: string): Promise<void> => until(() => log().includes(text), text, log)
+  return { serve, url, logs }
+}
+
+test('waits for its program, and is live and ready meanwhile', async () => {
+  const program = await startProgram(status(503))
+  const flags = ['--health-url', `${program.url}?k=hunter2`, ...quick, ...generous]
+  const { serve, url, logs } = await startSidecar(flags)
+  await logs('unhealthy, so this candidate does not campaign: the health URL answered with status 503')
+  await answers(serve, url, '/readyz', led)
+  expect((await get(url, '/livez')).status).toBe(200)
+  expect((await get(url, '/leader')).status).toBe(503)
+  expect((await get(url, '/metrics')).text).toMatch(/^mandate_background_failures_total\S* 0$/m)
+
+  program.handler = status(204)
+  await answers(serve, url, '/leader', led)
+  expect(program.requests[0]).toBe('/healthz?k=hunter2')
+  expect(serve.stderr).not.toContain('hunter2')
+})
+
+test('hands over when its program dies, but only after its last answer has expired', async () => {
+  const env = { MANDATE_BACKEND: `local://${stage.folder}/store` }
+  const program = await startProgram(status(200))
+  const times = ['--valid-for', '3s', '--livez-tolerance', '1s', ...quick, ...generous]
+  const first = await startSidecar(['--health-url', program.url, ...times], env)
+  await answers(first.serve, first.url, '/leader', led)
+  const second = await startSidecar(['--lease', '60s'], env)
+
+  const askedAtMs = performance.now()
+  expect((await get(first.url, '/leader')).text).toContain('"validForMs":3000')
+  program.stop()
+  for (let hasMoved = false; !hasMoved; hasMoved = led(await get(second.url, '/leader')))
+    expect((await get(first.url, '/livez')).status).toBe(200)
+  expect(performance.now() - askedAtMs).toBeGreaterThan(3000)
+  expect(first.serve.events('lost')).toMatchObject([{ reason: 'unhealthy' }])
+  expect((await get(first.url, '/leader')).status).toBe(503)
+})
+
+test('does not follow a redirect', async () => {
+  const program = await startProgram((_request, response) => {
+    response.writeHead(302, { location: '/login' }).end()
+  })
+  const { logs } = await startSidecar(['--health-url', program.url, ...quick, ...generous])
+  await logs('status 302, and redirects are not followed')
+  expect(program.requests).not.toContain('/login')
+})
+
+test.for<[string, RequestListener]>([
+  ['before its answer', () => undefined],
+  ['within its answer', (_request, response) => void response.write('o')],
+])('gives up on a program that hangs %s, and leads once it has recovered', async ([, hang]) => {
+  const program = await startProgram(hang)
+  const { serve, url, logs } = await startSidecar(['--health-url', program.url, ...quick])
+  await logs('no answer within 1000 ms')
+  program.handler = status(200)
+  await answers(serve, url, '/leader', led)
+})
+
+test.for(['raft', 'paxos'])('%s peers whose programs are down still vote', async (engine) => {
+  const cluster = await Cluster.plan(stage, '', engine)
+  const [up, down] = await Promise.all([startProgram(status(200)), startProgram(status(500))])
+  const sidecars = await Promise.all(
+    peerIds.map((id) => {
+      const flags = ['--self', id, '--data', `./data/${id}`, '--health-url', (id === 'c' ? up : down).url]
+      return startSidecar(flags, { MANDATE_BACKEND: cluster.url })
+    }),
+  )
+  for (const { serve, url } of sidecars) {
+    await answers(serve, url, '/leader', ({ text }) => text.includes('"leader":{"id":"c"'))
+    await answers(serve, url, '/readyz', led)
+  }
+})
+
+test('an observer and `run` ignore the URL with a warning', async () => {
+  const program = await startProgram(status(503))
+  const env = { ...inMemory, MANDATE_HEALTH_URL: program.url }
+  const warning = 'the health URL (variable MANDATE_HEALTH_URL) has no effect'
+  await (await startSidecar(['--observe'], env)).logs(warning)
+  const { code, stderr } = await stage.finish(['run', 'job', '--lease', '60s', '--', 'true'], env)
+  expect(code).toBe(0)
+  expect(stderr).toContain(warning)
+  expect(program.requests).toEqual([])
+})
+
+test('warns of a health flag without a URL', async () => {
+  const { logs, serve } = await startSidecar(['--health-failures', '2'])
+  await logs('has no effect')
+  expect(serve.stderr).toContain('the flag --health-failures has no effect: add --health-url URL')
+})
+
+test('`config print` hides the query', async () => {
+  const { stdout } = await stage.finish(['config', 'print', '--health-url', 'http://127.0.0.1/up?k=hunter2'])
+  expect(stdout).toMatch(/health\.url +http:\/\/127\.0\.0\.1\/up\?\*\*\* /)
+})
