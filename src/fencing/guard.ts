@@ -60,6 +60,11 @@ export function isKnownValid(fence: Fence | FenceJson): boolean {
   return leaderships.get(fence)?.isValid?.() === true
 }
 
+/** Whether the fence belongs to a leadership of this process that has ended. */
+export function isKnownEnded(fence: Fence | FenceJson): boolean {
+  return leaderships.get(fence)?.isValid?.() === false
+}
+
 /**
  * Returns the fence of a command under `mandate run`, from MANDATE_TOKEN, MANDATE_TOKEN_SCOPE and MANDATE_ELECTION.
  * @throws INVALID_OPTIONS outside of such a command

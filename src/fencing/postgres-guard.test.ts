@@ -132,3 +132,22 @@ it('listens once for the errors of a pool and of each of its connections', () =>
   expect([pool, client].map((each) => each.listenerCount('error'))).toEqual([1, 1])
   expect(() => postgresGuard({ pool: 'postgres://' as never })).toThrow(/a Pool of the pg package/)
 })
+
+const fenceWhile = (isValid: boolean) => {
+  const leadership = { token: 1n, tokenScope: 'postgres:s', electionName: 'billing', isValid: () => isValid }
+  return fenceOf(leadership)
+}
+
+it.each([
+  ['seems valid', fenceWhile(true), /no longer belongs to the leader, or the guard's prefix/],
+  ['belongs to another process', fence, /no longer belongs to the leader, or the guard's prefix/],
+  ['has ended', fenceWhile(false), /no longer belongs to the leader$/],
+])('names what may have caused the refusal of a leadership that %s', async (_, given, message) => {
+  const stale = failed('no longer leads', { code: 'MD001' })
+  const query = async (text: string) => (text.includes('MD001') ? Promise.reject(stale) : { rows: [] })
+  const details = { reason: 'superseded' }
+  const refusal = { code: 'LEADERSHIP_LOST', details, message: expect.stringMatching(message) }
+  await expect(guards.elections.check({ query }, given)).rejects.toMatchObject(refusal)
+  expect(guards.elections.refusalOf(stale, given)).toMatchObject(refusal)
+  expect(guards.table.refusalOf(stale, given)?.message).not.toContain('prefix')
+})

@@ -1,7 +1,15 @@
 /** Checks the token inside the PostgreSQL transaction that writes, so that only the newest leader commits. */
 import { MandateError } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
-import { checkFence, checkOptionNames, foreignScope, isKnownValid, staleToken } from './guard.ts'
+import {
+  checkFence,
+  checkOptionNames,
+  foreignScope,
+  isKnownEnded,
+  isKnownValid,
+  staleToken,
+  unknownToken,
+} from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
 import {
   electionCheck,
@@ -136,7 +144,7 @@ function electionGuard(options: CheckOptions): PostgresGuard {
   return {
     schema: '',
     sql: (fence) => electionCheck(checkFence(fence), options),
-    refusalOf,
+    refusalOf: (error, given) => refusalByElection(error, given) ?? refusalOf(error, given),
     async check(client, given) {
       const fence = checkFence(given)
       await enter(client)
@@ -149,7 +157,7 @@ function electionGuard(options: CheckOptions): PostgresGuard {
             'query() resolved with nothing, so its errors may be lost: return the result of the statement',
           )
       } catch (error) {
-        throw refusalByCheck(error, fence) ?? error
+        throw refusalByElection(error, given) ?? refusalByCheck(error, fence) ?? error
       }
     },
   }
@@ -178,6 +186,15 @@ function endedTransaction({ election, token }: Fence, cause: unknown): MandateEr
   const message = `the server closed the connection of the transaction with token ${token} of election '${election}', as it does for a former leader`
   const details = { election, token: token.toString(), reason: 'superseded' }
   return new MandateError('LEADERSHIP_LOST', message, details, { cause })
+}
+
+/** The tables of another prefix do not know a valid leader either, so they refuse it like a former one. */
+function refusalByElection(
+  error: unknown,
+  given: Fence | FenceJson,
+): MandateError<'LEADERSHIP_LOST'> | undefined {
+  if (driverError(error, STALE_TOKEN) === undefined || isKnownEnded(given)) return undefined
+  return unknownToken(checkFence(given), 'prefix in `elections`')
 }
 
 function refusalByCheck(error: unknown, fence: Fence): ReturnType<PostgresGuard['refusalOf']> {

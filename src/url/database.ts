@@ -10,6 +10,7 @@ import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
 import { present } from './fields.ts'
 import { isTlsKey, tlsOf } from '../input/url-tls.ts'
+import { notUrl } from './url-grammar.ts'
 
 const LEASE_MS = 10_000
 const OUR_KEYS = ['lease', 'prefix']
@@ -71,7 +72,7 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
     fieldsOf: () => ({}),
     describe: (fields) => {
       const url = fields.text('url') ?? ''
-      if (DatabaseUrl.parse(url) === undefined) fields.problem(`it is not a URL: ${URL_RULES}`)
+      if (DatabaseUrl.parse(url) === undefined) fields.problem(notUrl(url, URL_RULES))
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,

@@ -28,6 +28,12 @@ export interface BackendUrl {
   readonly keys: ReadonlyMap<string, string>
 }
 
+/** Compose and other tools expand `${NAME}` in their files, so people try it in ours. */
+export function notUrl(text: string, rules: string): string {
+  const variable = 'Mandate does not expand variables, so give the URL itself, here or in MANDATE_BACKEND'
+  return `it is not a URL: ${text.startsWith('$') ? variable : rules}`
+}
+
 /** Splits a URL into its parts. It adds problems to the list and carries on, so that all of them are found. */
 export function splitUrl(given: string, problems: string[]): BackendUrl | undefined {
   const text = given.trim()
@@ -38,7 +44,7 @@ export function splitUrl(given: string, problems: string[]): BackendUrl | undefi
   const match = /^([A-Za-z][A-Za-z0-9+.-]*):\/\/([^?#/]*)(?:\/([^?#]*))?(?:\?([^#]*))?(#.*)?$/s.exec(text)
   if (match === null) {
     problems.push(
-      'it is not a URL: write it as scheme://peers/path?key=value, such as raft://a@127.0.0.1:7401,…',
+      notUrl(text, 'write it as scheme://peers/path?key=value, such as raft://a@127.0.0.1:7401,…'),
     )
     return undefined
   }

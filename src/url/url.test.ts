@@ -184,3 +184,10 @@ test('quorum=false selects the classic bully, quorum=true is the default, and ot
 test.each([undefined, null])('a backend in a file is refused if its type is %s', (type) => {
   expect(fromObject({ type }).problems).toEqual([expect.stringContaining("it has no 'type'")])
 })
+
+test('a variable in place of a URL is named as the cause', () => {
+  expect(problemsOf('${DATABASE_URL}')).toContain('does not expand variables')
+  expect(String(fromObject({ type: 'postgres', url: '${DATABASE_URL}' }).problems)).toContain(
+    'does not expand variables',
+  )
+})

@@ -94,3 +94,12 @@ it('a host that is refused over TLS is not told to use TLS', () => {
   const error = Object.assign(new Error(message), { code: '28000' })
   expect(sqlFailure(error, POSTGRES, [])).toMatchObject({ kind: 'credentials' })
 })
+
+it('a table that MySQL keeps locked points to the option of mysqldump', () => {
+  const error = Object.assign(new Error('Lock wait timeout exceeded'), { code: 'ER_LOCK_WAIT_TIMEOUT' })
+  expect(sqlFailure(error, MYSQL, [])).toMatchObject({
+    code: 'BACKEND_UNAVAILABLE',
+    kind: 'locked',
+    message: expect.stringContaining('--single-transaction'),
+  })
+})

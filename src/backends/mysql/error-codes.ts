@@ -19,6 +19,8 @@ export const MYSQL: SqlServer = {
   loginNote:
     ". If they are right, the server may demand TLS: add 'sslmode=verify-full' to a URL that has no sslmode",
   hints: {
+    ER_LOCK_WAIT_TIMEOUT:
+      'the wait for a lock timed out. If mysqldump is running, give it --single-transaction',
     PUBLIC_KEY_RETRIEVAL_NOT_ALLOWED:
       "it accepts this password over TLS only. Add 'sslmode=require' to the URL, or 'ssl: { rejectUnauthorized: false }' to the options of the pool. " +
       "That accepts the certificate which the server generated for itself. If it has one from a CA, use 'sslmode=verify-full'",

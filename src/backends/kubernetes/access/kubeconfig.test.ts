@@ -317,7 +317,7 @@ clusters: [{ name: c, cluster: { server: '${server}'${more} } }]`
 
   it.each([
     ['cluster', 'proxy-url: "http://proxy"', /'proxy-url': use a direct connection/],
-    ['user', 'auth-provider: { name: gcp }', /'auth-provider'.*exec program/],
+    ['user', 'auth-provider: { name: oidc }', /'auth-provider'.*exec program, such as kubelogin/],
     ['user', 'as: admin', /'as': use that user's own credentials/],
   ])('whose %s has %s is refused', async (of, entry, message) => {
     const [clusterEntry, userEntry] = of === 'cluster' ? [`, ${entry}`, ''] : ['', `, ${entry}`]

@@ -155,7 +155,7 @@ const IMPERSONATION = "use that user's own credentials"
 /** These fields are rejected. Ignoring them would send requests to the wrong server, or as the wrong user. */
 const UNSUPPORTED = {
   'proxy-url': 'use a direct connection to the server',
-  'auth-provider': 'kubectl dropped it in 1.26, use an exec program',
+  'auth-provider': 'Mandate does not support it, so use an exec program, such as kubelogin for OIDC',
   as: IMPERSONATION,
   'as-uid': IMPERSONATION,
   'as-groups': IMPERSONATION,

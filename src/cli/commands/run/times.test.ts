@@ -38,3 +38,8 @@ it('never overrides a lease from a flag or the URL', () => {
   expect(() => timesOf(postgres, 30_000, 10_000)).toThrow(invalid('grace'))
   expect(() => timesOf({ ...postgres, leaseMs: 10_000 }, 30_000)).toThrow(invalid('grace'))
 })
+
+it('points from a grace period that is too long to --stop-timeout', () => {
+  expect(() => timesOf(postgres, 30_000, 10_000)).toThrow('set --stop-timeout')
+  expect(refusalOf(30_000)?.message).toContain('set --stop-timeout')
+})
