@@ -308,6 +308,11 @@ describe('an outcome that could not be written', () => {
     expect(decide(factsOf({ ...given, record })).pending.ends).toEqual([])
   })
 
+  test('is known to the reports before the store shows it', () => {
+    const given = { record: started('tick', 'me'), ends, view: 'read' } as const
+    expect(openKind(decide(factsOf(given)).knownRecord)).toBeUndefined()
+  })
+
   test('takes the place of the guess in the history, and lowers no count', () => {
     const { step } = decide(factsOf({ record: guessed, ends }))
     const record = step.is === 'write' ? step.record : guessed

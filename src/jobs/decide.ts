@@ -14,6 +14,8 @@ import { withoutFurtherAttempts, type RunKind, type StoredJob } from './stored-j
 export interface Decision {
   /** They come before the write, so that a crash in between can repeat a report but cannot hide it. */
   readonly reports: readonly Report[]
+  /** The record with the ends of runs that this replica knows of, although the store may still show them as open. */
+  readonly knownRecord: StoredJob
   /** Replaces the `pending` of the facts. */
   readonly pending: Pending
   readonly step: Step
@@ -39,8 +41,8 @@ export function decide(facts: Facts): Decision {
   const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
   const record = facts.timetable?.withNextTick(held.record) ?? held.record
   const begin = dueRun(held)
-  const { reports, pending } = facts.view === 'held' ? held : known
-  const decision = { reports, pending, lookAtMs: nextLook(known) }
+  const { reports, pending, record: knownRecord } = facts.view === 'held' ? held : known
+  const decision = { reports, knownRecord, pending, lookAtMs: nextLook(known) }
   if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
   const hasWork =

@@ -168,13 +168,13 @@ export class Job {
 
   /** Decides, sends the reports and sets the timer. The caller performs the step that is returned. */
   #decide(facts: Facts, readError?: unknown): Step {
-    const { reports, pending, step, lookAtMs } = decide(facts)
+    const { reports, knownRecord, pending, step, lookAtMs } = decide(facts)
     this.#pending = pending
     if (readError !== undefined)
       for (const { tick } of pending.givenUp) this.#calls.get(tick)?.fail(readError)
     this.#settleCalls()
     this.#lookAt(lookAtMs)
-    for (const report of reports) this.parts.reports.send(report, facts.record)
+    for (const report of reports) this.parts.reports.send(report, knownRecord)
     return step
   }
 
@@ -347,9 +347,10 @@ export class Job {
 
   #leaveTicksToOthers(): void {
     const facts = this.#facts('remembered')
-    for (const { tick } of decide(facts).pending.asked) this.parts.reports.leftToOthers(tick)
+    const decision = decide(facts)
+    for (const { tick } of decision.pending.asked) this.parts.reports.leftToOthers(tick)
     const { pending, reports } = withVerdictsNow(facts)
-    for (const report of reports) this.parts.reports.send(report, facts.record)
+    for (const report of reports) this.parts.reports.send(report, decision.knownRecord)
     this.#pending = { ...pending, asked: [] }
     this.#settleCalls()
   }

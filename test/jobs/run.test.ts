@@ -88,6 +88,19 @@ describe('a tick', () => {
     await world.pass(MINUTE_MS)
   })
 
+  test('is not blamed on a run whose replica has died', async () => {
+    const world = testWorld()
+    const [a, b] = [world.start('a'), world.start('b')]
+    a.jobs.run('report', 1, a.work(MINUTE_MS)).catch(() => undefined)
+    await world.pass(1000)
+    a.kill()
+    for (const tick of [2, 3]) void b.jobs.run('report', tick, b.work())
+    await world.pass(MINUTE_MS)
+    expect(world.reported('JOB_INTERRUPTED')).toMatchObject([{ tick: 1 }])
+    expect(world.reported('JOB_MISSED')).toMatchObject([{ tick: 2, reason: 'superseded' }])
+    expect(String(world.failures)).not.toMatch(/still going|cancel/)
+  })
+
   test('is reported if a wrong clock has recorded one in the future', async () => {
     const world = testWorld()
     const [wrong, right] = [world.start('wrong'), world.start('right')]
