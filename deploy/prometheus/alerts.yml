@@ -75,8 +75,8 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: The latest run of job {{ $labels.job_name }} failed, was interrupted or was missed
-          description: This fires until a run succeeds, or you dismiss the failure with `mandate job dismiss`. `mandate status {{ $labels.name }}` shows the error, and how to run it again.
+          summary: The latest run of job {{ $labels.job_name }} failed, was interrupted or was missed, or the job cannot run
+          description: A failure lasts until a run succeeds, or you dismiss it with `mandate job dismiss`. `mandate status {{ $labels.name }}` shows the cause and its remedy.
       - alert: MandateJobOverdue
         # The metric has already waited for two minutes.
         expr: max by (namespace, job, name, job_name) (mandate_job_health{state="overdue"}) == 1

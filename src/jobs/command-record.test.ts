@@ -78,3 +78,9 @@ it('a forgotten command keeps its window, and returns without its old problems',
   expect(healthOf(started(forgotten, 6)).state).toBe('fine')
   expect(healthOf(unstarted(forgotten, 6)).cause).toBe('failed')
 })
+
+it('a run in the future stays a problem after a failure to start has been dismissed', () => {
+  const ahead = ran(empty, 86_400_000, 'succeeded')
+  for (const record of [ahead, withFailureDismissed(unstarted(ahead, 5), 6)])
+    expect(healthOf(record).cause).toBe('future')
+})

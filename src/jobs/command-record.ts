@@ -7,7 +7,7 @@
  */
 import type { Dismissal } from './controls.ts'
 import { isSameAttempt, standingFailure } from './dismissal.ts'
-import { entryOf, recordOf, type ListedJob } from './record.ts'
+import { entryOf, listedRecordOf, recordOf, type ListedJob } from './record.ts'
 import { isTime, rowOf, withEnd, type StoredJob } from './stored-job.ts'
 
 export interface StoredCommand extends StoredJob {
@@ -33,7 +33,7 @@ export interface StartFailure {
 export function commandRecordOf(stored: StoredCommand): CommandRecord {
   const { overdueAt, isForgotten } = stored
   return {
-    ...recordOf(stored, dismissalsIn(stored)),
+    ...listedRecordOf(stored, dismissalsIn(stored)),
     ...(isTime(overdueAt) && { overdueAt }),
     ...(isForgotten === true && { isForgotten }),
   }

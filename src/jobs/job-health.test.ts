@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { controlsOf, NO_CONTROLS } from './controls.ts'
 import { jobHealth } from './job-health.ts'
 import { recordOf } from './record.ts'
-import type { JobHistoryEntry, JobRecord } from './record.ts'
+import type { JobHistoryEntry, JobRecord, ListedJob } from './record.ts'
 import { emptyRecord } from './stored-job.ts'
 
 const MINUTE = 60_000
@@ -94,4 +94,14 @@ it("the reason leaves out the line break that ends a command's output", () => {
   expect(jobHealth(record, HOUR).reason).toBe(
     'failed 60 min ago on web-1: Command failed: backup ***\nno space',
   )
+})
+
+it.each<[string, Partial<ListedJob>, number, string | null]>([
+  ['a run an hour ahead', { outcome: 'succeeded' }, -HOUR, null],
+  ['a run over an hour ahead', { outcome: 'succeeded' }, -HOUR - 1, 'future'],
+  ['a missed tick a day ahead', { outcome: 'missed', startedAt: null, dismissedAt: 0 }, -DAY, 'future'],
+  ['a late start of a past tick', { outcome: 'succeeded', tick: -DAY }, -DAY, null],
+  ['a trigger a day ahead', { triggered: true, scheduled: { tick: -DAY, startedAt: -DAY } }, -DAY, null],
+])('judges %s', (_, fields, nowMs, cause) => {
+  expect(jobHealth(nightly(fields), nowMs).cause).toBe(cause)
 })

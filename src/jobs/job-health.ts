@@ -4,6 +4,7 @@ import { FINE } from '../observability/health-state.ts'
 import type { Health } from '../observability/health-state.ts'
 import { standingFailure } from './dismissal.ts'
 import type { JobRecord, ListedJob } from './record.ts'
+import { SKEW_MAX_MS } from './skipped-ticks.ts'
 
 /** Nothing is late before this time has passed. It covers a restart, a takeover and clocks that differ. */
 const GRACE_MS = 120_000
@@ -16,10 +17,20 @@ const FIRST_HUNG_AFTER_MS = 4 * 3_600_000
 
 export interface JobHealth extends Health {
   /**
-   * `late`: nobody has begun a tick, a retry or a command that is due. `refused`: the store does not let a replica run
-   * the job. `unreadable`: this process cannot read its record. Null if the job is fine or paused.
+   * `late`: nobody has begun a tick, a retry or a command that is due. `future`: a clock that was ahead has recorded
+   * a tick, unless this process's clock is behind. `refused`: the store does not let a replica run the job.
+   * `unreadable`: this process cannot read its record. Null if the job is fine or paused.
    */
-  readonly cause: 'hung' | 'late' | 'failed' | 'interrupted' | 'missed' | 'refused' | 'unreadable' | null
+  readonly cause:
+    | 'hung'
+    | 'late'
+    | 'failed'
+    | 'interrupted'
+    | 'missed'
+    | 'future'
+    | 'refused'
+    | 'unreadable'
+    | null
 }
 
 export function jobHealth(record: ListedJob, nowMs: number): JobHealth {
@@ -41,6 +52,8 @@ export function jobHealth(record: ListedJob, nowMs: number): JobHealth {
   if (hung !== undefined) return { state: 'overdue', cause: 'hung', reason: hung }
   if (record.pausedAt !== null)
     return { state: 'paused', cause: null, reason: `was paused ${ago(record.pausedAt, nowMs)}` }
+  const future = whyInFuture(record, nowMs)
+  if (future !== undefined) return { state: 'failing', cause: 'future', reason: future }
   const late = whyLate(record, nowMs) ?? whyCommandIsLate(record, nowMs)
   if (late !== undefined) return { state: 'overdue', cause: 'late', reason: late }
   return failureOf(record, nowMs) ?? { ...FINE, cause: null }
@@ -67,6 +80,13 @@ function whyHung(record: ListedJob, nowMs: number): string | undefined {
   if (durationsMs.length > 0)
     return `${running}, but its recent runs took at most ${roughDuration(longestMs)}`
   return keepsTickWaiting ? `${running}, and keeps its next tick waiting` : running
+}
+
+/** `run()` may ask for a future tick on purpose, but only a wrong clock puts the start of its run there too. */
+function whyInFuture(record: ListedJob, nowMs: number): string | undefined {
+  const { tick, startedAt } = record.scheduled ?? record
+  if (tick === null || Math.min(tick, startedAt ?? tick) <= nowMs + SKEW_MAX_MS) return undefined
+  return `has recorded a tick that is ${roughDuration(tick - nowMs)} ahead of this machine's clock, and runs no earlier one`
 }
 
 function whyLate({ outcome, nextTick, retryAt }: JobRecord, nowMs: number): string | undefined {

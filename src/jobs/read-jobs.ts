@@ -7,14 +7,14 @@ import { controlsOf, NO_CONTROLS, parseControls, type Controls } from './control
 import { parseList, REFUSAL_LENGTH_MAX, type Refusal } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { controlsElection, jobElection, listElection } from './names.ts'
-import { recordOf, type JobRecord, type ListedJob } from './record.ts'
+import { listedRecordOf, recordOf, type JobRecord, type ListedJob } from './record.ts'
 import { isRefusal } from './stored-controls.ts'
 import { emptyRecord, openKind, parseRecord, runIn, withEnd } from './stored-job.ts'
 import type { RunKind, StoredJob } from './stored-job.ts'
 
 const READS_AT_ONCE = 50
 
-type Read = PromiseSettledResult<JobRecord | undefined>
+type Read = PromiseSettledResult<ListedJob | undefined>
 
 /** By election, the token of a run whose replica is known to be dead, although the store still names it as the leader. */
 export type DeadRuns = ReadonlyMap<string, string | null>
@@ -89,9 +89,10 @@ export async function readJobs(
   const controls = jobs.length === 0 ? NO_CONTROLS : readPauses(backend, name, signal)
   const reads: Read[] = []
   while (reads.length < jobs.length) {
-    const batch = jobs
-      .slice(reads.length, reads.length + READS_AT_ONCE)
-      .map((job) => readJob(backend, jobElection(name, job), signal, controls, deadRuns))
+    const batch = jobs.slice(reads.length, reads.length + READS_AT_ONCE).map(async (job) => {
+      const stored = await readNoticingCrashes(backend, jobElection(name, job), signal, deadRuns)
+      return stored && listedRecordOf(stored, controlsOf(await controls, stored.job))
+    })
     reads.push(...(await Promise.allSettled(batch)))
     const errors = reads.flatMap((read): unknown[] => (read.status === 'rejected' ? [read.reason] : []))
     const outages = errors.filter((error) => !isRefusal(error))

@@ -69,6 +69,13 @@ export interface ListedJob extends JobRecord {
   readonly readFailure?: string
   /** When a command with `--overdue-after` becomes overdue, unless another run begins. */
   readonly overdueAt?: number
+  /** The latest tick, if the record describes a later triggered run, or a command that could not start. */
+  readonly scheduled?: Pick<JobRecord, 'tick' | 'startedAt'>
+}
+
+export function listedRecordOf(stored: StoredJob, controls: JobControls): ListedJob {
+  const { latest, tick, startedAt } = stored
+  return { ...recordOf(stored, controls), ...(latest === 'trigger' && { scheduled: { tick, startedAt } }) }
 }
 
 export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {

@@ -15,7 +15,8 @@ const MISS_REASONS: Record<MissReason, string> = {
   late: 'it could not begin within catchUpMs',
   superseded: 'a later tick was due before it could begin',
   unreachable: 'the store could not be reached in time',
-  future: 'its record holds a tick in the future. Check the clocks, and rename the job to start a new record',
+  future:
+    'its record holds a tick in the future. Check the clocks. If that tick is wrong, rename the job and forget its old name',
 }
 
 const timeOf = (tick: number): string => new Date(tick).toISOString()

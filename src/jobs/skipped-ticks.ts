@@ -7,7 +7,7 @@ const KEPT_MAX = 1000
 /** How long even a slow store may take to show a start. It is twice the time for which a write is repeated. */
 const START_WRITTEN_MS = 10_000
 /** No ordinary clock skew explains a recorded tick that is this far ahead. */
-const SKEW_MAX_MS = 3_600_000
+export const SKEW_MAX_MS = 3_600_000
 
 /** Whether the job was paused at any time at which `tick` could have begun. */
 export function isPaused({ record, controls, timetable, settings }: Facts, tick: number): boolean {

@@ -3,6 +3,7 @@ import type { EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-vi
 import type { PeerStatus } from '../../embedded/cluster/wire/messages.ts'
 import { bestView, refusalOfCandidates, reportOf } from './cluster-report.ts'
 import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts'
+import { problemsIn } from './problems.ts'
 
 function peerStatus(peer: string, given: Partial<PeerStatus>): PeerStatus {
   return {
@@ -102,7 +103,7 @@ test('a peer that answers but is refused by the others is not counted', () => {
   const answers = [best, peerStatus('b', {}), peerStatus('c', {})]
   const { cluster } = reportOf(backend, { answers, silent: [] }, undefined, 7)
   expect(cluster?.quorum).toEqual({ size: 2, reachable: 2, ok: true })
-  expect(cluster?.peers[2]?.problem).toBe('another folder')
+  expect(cluster?.peers[2]?.problem).toBe('the link between a and c is broken: another folder')
 })
 
 test('without a quorum the leader is unknown, but the last one is named', () => {
@@ -257,3 +258,16 @@ test.each([
     expect(reportOf(backend, { answers, silent: [] }, undefined, 7).cluster?.missing).toEqual(missing)
   },
 )
+
+test.each([
+  ['', 'No peer answers, so it is unknown who leads'],
+  ['a', 'The others may be down or only cut off, so it is unknown who leads'],
+  ['ab', 'nobody can lead'],
+])("if only the peers '%s' answer, and have no quorum, the verdict is: %s", (ids, verdict) => {
+  const answers = ids.split('').map((id) => peerStatus(id, {}))
+  const report = reportOf(backend, { answers, silent: [] }, 'billing', 7)
+  const work = { jobs: [], spreads: [], failures: [], readFailure: null }
+  expect(problemsIn({ ...report, ...work, name: 'billing', canList: true })).toMatchObject([
+    { description: expect.stringContaining(verdict) },
+  ])
+})

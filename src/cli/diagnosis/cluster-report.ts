@@ -213,7 +213,7 @@ function peerReport(
       unreachedWithoutData(id, view) ??
       view.silent.find(({ peer }) => peer === id)?.reason ??
       ownProblem(answer) ??
-      heard?.problem ??
+      brokenLink(id, best) ??
       wrongAddress(id, view) ??
       cutOff(answer, best) ??
       fullLog(answer),
@@ -221,6 +221,12 @@ function peerReport(
     logBytesMax: answer === undefined || isEndless(answer) ? null : answer.logBytesMax,
     lastWriteMs: answer?.lastWriteMs ?? null,
   }
+}
+
+/** Names both ends, because the fault may lie with either of them, or with the network. */
+function brokenLink(id: string, best: PeerStatus | undefined): string | undefined {
+  const problem = best?.peers.find((peer) => peer.id === id)?.problem
+  return problem ? `the link between ${best.peer} and ${id} is broken: ${problem}` : undefined
 }
 
 /** Peers without a limit send this number. */
@@ -235,6 +241,11 @@ export function refusalOfCandidates({ cluster }: StatusReport): string | undefin
     `the log of the cluster has ${logBytes} bytes, and above ${logBytesMax} (logBytesMax) every new candidate is refused. ` +
     'End elections that nobody needs, or raise the limit: see "Growth of the log" in docs/backends/raft.md'
   )
+}
+
+/** The peers may then be down, or only out of this process's reach. */
+export function noPeerAnswers({ quorum, peers }: NonNullable<StatusReport['cluster']>): boolean {
+  return !quorum.ok && !peers.some(({ reachable }) => reachable)
 }
 
 /** Warns if several clusters have the same name, because each of them may have a leader. */

@@ -6,7 +6,7 @@ import { jobCommand } from '../../jobs/names.ts'
 import { FINE, isWrong } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
 import { shownName } from '../config/election-name.ts'
-import { rivalryIn } from './cluster-report.ts'
+import { noPeerAnswers, rivalryIn } from './cluster-report.ts'
 import type { StatusReport } from './cluster-report.ts'
 import type { CrashLoop } from './crash-loop.ts'
 import type { ElectionFailure } from './election-failures.ts'
@@ -56,6 +56,7 @@ type Remedy = Pick<Problem, 'advice' | 'command' | 'alternative'>
 
 const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
 const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
+const CHECK_CLOCKS = "Check the clocks, including this machine's. If the tick is wrong,"
 
 export function problemsIn(findings: Findings): readonly Problem[] {
   const { at, readFailure, cluster, elections, jobs, spreads, failures, crashLoop } = findings
@@ -103,8 +104,17 @@ function backendProblems({ readFailure, cluster }: Findings): Problem[] {
   const problem = (headline: string, description: string): Problem[] => [
     { kind: 'backend', headline, description, ...DOCTOR },
   ]
-  if (cluster?.quorum.ok === false)
-    return problem('no quorum', 'The cluster has no quorum, so nobody can lead')
+  if (cluster !== null && noPeerAnswers(cluster))
+    return problem('no peer answers', 'No peer answers, so it is unknown who leads')
+  if (cluster?.quorum.ok === false) {
+    const silent = cluster.peers.filter(({ voter, reachable }) => voter && !reachable)
+    return problem(
+      'no quorum',
+      silent.length < cluster.quorum.size
+        ? 'The cluster has no quorum, so nobody can lead'
+        : 'The peers that answer have no quorum. The others may be down or only cut off, so it is unknown who leads',
+    )
+  }
   const rivalry = rivalryIn({ cluster })
   return [
     ...(readFailure === null
@@ -163,6 +173,7 @@ const JOB_HEADLINES = {
   failed: 'failed',
   interrupted: 'was interrupted',
   missed: 'missed a tick',
+  future: 'has a tick in the future',
   refused: 'cannot run',
   unreadable: 'cannot be read',
 }
@@ -191,6 +202,8 @@ function jobRemedy(report: JobReport, nowMs: number): Remedy {
     }
   if (health.cause === 'unreadable')
     return { advice: 'Nothing is known about the job until this process can read its record.', command: null }
+  if (health.cause === 'future')
+    return remedy(`${CHECK_CLOCKS} rename the job, and forget its old name:`, 'forget')
   if (health.cause === 'hung')
     return remedy('If it is only slow, allow for that with timeoutMs. Otherwise end the run:', 'cancel')
   if (health.cause === 'late')
@@ -214,6 +227,8 @@ function jobRemedy(report: JobReport, nowMs: number): Remedy {
 function commandRemedy(report: JobReport): Remedy {
   const { name, health, outcome, attempt } = report
   const remedy = remediesFor(report)
+  if (health.cause === 'future')
+    return remedy(`${CHECK_CLOCKS} give \`mandate run\` another name, and forget the old one:`, 'forget')
   if (health.cause === 'hung')
     return { advice: 'To stop its command:', command: `mandate resign ${quoted(printable(name))}` }
   if (health.cause === 'late')

@@ -5,6 +5,7 @@ import { isOutage } from '../../errors/kinds.ts'
 import { shownName } from '../config/election-name.ts'
 import type { Palette } from '../terminal/colour.ts'
 import { table } from '../terminal/table.ts'
+import { noPeerAnswers } from './cluster-report.ts'
 import type { PeerReport, StatusReport } from './cluster-report.ts'
 import type { ElectionReport } from './election-reports.ts'
 import { problemsFirst, runningTimeOf } from './job-reports.ts'
@@ -55,10 +56,12 @@ function headline({ backend, cluster }: StatusFindings, palette: Palette): strin
     return printable(`backend: ${backend.type}, ${state}`)
   }
   const { id, quorum, peers } = cluster
+  const count = `${quorum.reachable} of ${peers.length} peers answer`
+  if (noPeerAnswers(cluster)) return `cluster ${printable(id)}: ${palette.red('state unknown')}, ${count}`
   const enough = backend.guarantee === 'advisory' ? 'needs no quorum' : 'quorum'
   const state = quorum.ok ? palette.green(enough) : palette.red('no quorum')
   const term = backend.type === 'raft' ? `, term ${cluster.term}` : ''
-  return `cluster ${printable(id)}: ${state}, ${quorum.reachable} of ${peers.length} peers answer${term}`
+  return `cluster ${printable(id)}: ${state}, ${count}${term}`
 }
 
 function problemTexts(problems: readonly Problem[], palette: Palette): string[] {
@@ -77,7 +80,7 @@ function problemTexts(problems: readonly Problem[], palette: Palette): string[] 
 function whyEmpty({ cluster, canList, emptyLists }: StatusFindings): string {
   if (emptyLists.length > 0) return 'no jobs: all of them have been forgotten'
   if (cluster !== null)
-    return cluster.quorum.ok ? 'no elections' : 'elections cannot be listed without a quorum'
+    return cluster.quorum.ok ? 'no elections' : 'elections cannot be listed until a quorum answers'
   return canList
     ? `no elections, jobs or spreads: if you expect some, ${PREFIX_HINT}`
     : 'this backend cannot list its elections: pass a name, as in `mandate status billing`'

@@ -253,7 +253,7 @@ export function testIncidents(
       for (const observer of [scene.observer, wholeStore ?? scene.observer])
         await eventually(async () =>
           expect(await observer.verdictOn('outage')).toEqual({
-            problems: [expect.stringMatching(/^Cannot read the store|no quorum/)],
+            problems: [expect.stringMatching(/^Cannot read the store|^No peer answers|no quorum/)],
             signs: ['blind'],
           }),
         )

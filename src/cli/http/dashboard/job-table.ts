@@ -33,6 +33,7 @@ function jobCell({ job, error }: JobReport): Markup {
 function statusOf({ outcome, health, dismissedAt }: JobReport): Markup {
   if (health.cause === 'refused') return badge('bad', 'cannot run')
   if (health.cause === 'unreadable') return badge('bad', 'unreadable')
+  if (health.cause === 'future') return badge('bad', 'future tick')
   if (health.state === 'paused') return badge('quiet', 'paused')
   if (health.state === 'overdue') return badge('bad', health.cause === 'hung' ? 'hung' : 'overdue')
   if (outcome === 'running') return isWrong(health) ? badge('bad', 'running again') : badge('busy', outcome)

@@ -38,7 +38,7 @@ export function shownElection(report: ElectionReport): Overview['elections'][num
     waiting: waiting.map(({ id }) => id),
     // Without a quorum the peers name the last leader that they know.
     leader: state === 'unknown' ? null : leader,
-    reason: state === 'unknown' ? 'the peers have no quorum' : lastReason,
+    reason: state === 'unknown' ? 'no quorum confirms a leader' : lastReason,
   }
 }
 
