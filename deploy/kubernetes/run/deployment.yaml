@@ -22,6 +22,7 @@ spec:
       containers:
         - name: billing
           # Holds your program and mandate: see docs/backends/kubernetes.md.
+          # If your program calls createElection() itself, generate this file with --library instead.
           image: billing:latest
           # The first process of the container: it passes signals on, and collects orphans.
           command: ['mandate']

@@ -39,6 +39,8 @@ spec:
             - { name: election, containerPort: 4040 }
           # Probes need no token. Readiness never depends on who leads, or a rolling update would wait for itself.
           readinessProbe: { httpGet: { path: /readyz, port: election }, periodSeconds: 5 }
+          # The program starts once this succeeds. Unlike /readyz, /livez does not wait for the API server.
+          startupProbe: { httpGet: { path: /livez, port: election }, periodSeconds: 1, failureThreshold: 120 }
           livenessProbe: { httpGet: { path: /livez, port: election }, periodSeconds: 10, failureThreshold: 3 }
           resources:
             requests: { cpu: 10m, memory: 64Mi }

@@ -302,6 +302,7 @@ export const commands: readonly CommandSpec[] = [
     settings: [...Object.values(manifestSettings), json],
     examples: [
       'mandate manifests billing --namespace jobs --image billing:1.4 --command "node main.js" | kubectl apply -f -',
+      'mandate manifests billing --library --image billing:1.4 | kubectl apply -f -',
       'mandate manifests billing --sidecar --service --out ./deploy && kubectl apply -k ./deploy',
     ],
     load: async () => (await import('./manifests/manifests.ts')).manifests,

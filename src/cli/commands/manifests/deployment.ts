@@ -2,7 +2,12 @@
 import { yamlName } from '../../../backends/kubernetes/role.ts'
 import type { ManifestPlan } from './plan.ts'
 
-const containersOf = { run: runContainers, sidecar: sidecarContainers, jobs: jobsContainers }
+const containersOf = {
+  run: runContainers,
+  sidecar: sidecarContainers,
+  library: libraryContainers,
+  jobs: jobsContainers,
+}
 
 /** Resigning may take another 7 s, which still leaves the stop within the pod's 30 s. */
 const STOP_TIMEOUT = '20s'
@@ -46,6 +51,7 @@ function runContainers(plan: ManifestPlan): string {
   return `      containers:
         - name: ${yamlName(name)}
           # Holds your program and mandate: see docs/backends/kubernetes.md.
+          # If your program calls createElection() itself, generate this file with --library instead.
           image: ${yamlName(image)}
           # The first process of the container: it passes signals on, and collects orphans.
           command: ['mandate']
@@ -56,15 +62,27 @@ ${probes ? `${tokenEnv(plan)}\n${readiness}\n` : ''}${programMounts}
 ${hardening}`
 }
 
+function libraryContainers(plan: ManifestPlan): string {
+  const comment = `Calls createElection() with the name '${plan.name}', and closes that election on SIGTERM.`
+  return directContainers(plan, comment, `${backendEnv(plan)}\n${podEnv}`)
+}
+
 function jobsContainers(plan: ManifestPlan): string {
+  const comment =
+    'Raise terminationGracePeriodSeconds above your longest job, so that a deploy does not interrupt it.'
+  return directContainers(plan, comment, backendEnv(plan))
+}
+
+/** Starts the program itself on every replica. */
+function directContainers(plan: ManifestPlan, comment: string, env: string): string {
   return `      containers:
         - name: ${yamlName(plan.name)}
-          # Raise terminationGracePeriodSeconds above your longest job, so that a deploy does not interrupt it.
+          # ${comment}
           image: ${yamlName(plan.image)}
           command: [${plan.command.map(keepDollars).map(quoted).join(', ')}]
           env:
             # Your program has to pass it on: await backendFromUrl(process.env.MANDATE_BACKEND)
-${backendEnv(plan)}
+${env}
 ${programMounts}
 ${hardening}`
 }
@@ -81,6 +99,8 @@ function sidecarContainers(plan: ManifestPlan): string {
 ${candidateEnv(plan)}
 ${tokenEnv(plan)}
 ${readiness}
+          # The program starts once this succeeds. Unlike /readyz, /livez does not wait for the API server.
+          startupProbe: { httpGet: { path: /livez, port: election }, periodSeconds: 1, failureThreshold: 120 }
           livenessProbe: { httpGet: { path: /livez, port: election }, periodSeconds: 10, failureThreshold: 3 }
           resources:
             requests: { cpu: 10m, memory: 64Mi }
@@ -108,14 +128,16 @@ function backendEnv({ namespace, preset, name, service, events }: ManifestPlan):
               value: '${url}'`
 }
 
-/** Only the `mandate` command reads these variables. */
+/** The variables of a container that runs the `mandate` command. */
 function candidateEnv(plan: ManifestPlan): string {
   return `${backendEnv(plan)}
             - { name: MANDATE_LOG_FORMAT, value: json }
             - { name: MANDATE_CANDIDATE_ID, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }`
+${podEnv}`
 }
+
+const podEnv = `            - { name: POD_NAME, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
+            - { name: POD_NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }`
 
 function tokenEnv({ name, namespace }: ManifestPlan): string {
   return `            # kubectl create secret generic -n ${namespace} ${name}-election-http --from-literal=token="$(openssl rand -hex 32)"

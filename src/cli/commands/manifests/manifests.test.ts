@@ -11,6 +11,7 @@ const asked = (flags: Record<string, string | boolean> = {}, name = 'billing') =
 
 /** The options that generated the files in `deploy/`. The test fails if the files or the generator change. */
 const folders = {
+  library: { library: true, service: true, events: true, 'flow-schema': true },
   run: { probes: true, service: true, events: true, 'flow-schema': true },
   sidecar: { service: true, events: true, 'flow-schema': true, sidecar: true },
 }
@@ -72,7 +73,7 @@ describe('the objects', () => {
       }
   })
 
-  it.each([{}, { sidecar: true }])(
+  it.each([{}, { sidecar: true }, { library: true }])(
     'run %o as a user that the kubelet can check, with a writable /tmp',
     (flags) => {
       const pod = {
@@ -94,6 +95,26 @@ describe('the objects', () => {
   it('give a program with jobs no variable that only the command reads', () => {
     const containers = [{ env: [{ name: 'MANDATE_BACKEND' }] }]
     expect(objects({ jobs: 'report' }).at(-1)).toMatchObject({ spec: { template: { spec: { containers } } } })
+  })
+
+  it('start a program that uses the library directly, with the Role of its election', () => {
+    const flags = { service: true, events: true, flowSchema: true, command: 'node server.js' }
+    const all = objects({ ...flags, library: true })
+    expect(all.slice(0, -1)).toEqual(objects(flags).slice(0, -1))
+    const env = [
+      { name: 'MANDATE_BACKEND', value: 'k8s://default?leader-label=mandate.dev/leader=billing&events=true' },
+      { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+      { name: 'POD_NAMESPACE', valueFrom: { fieldRef: { fieldPath: 'metadata.namespace' } } },
+    ]
+    const containers = [{ command: ['node', 'server.js'], env }]
+    expect(all.at(-1)).toMatchObject({ spec: { template: { spec: { containers } } } })
+    expect(JSON.stringify(all.at(-1))).not.toContain('"args"')
+  })
+
+  it('give a sidecar two minutes to start listening', () => {
+    const startupProbe = { httpGet: { path: '/livez' }, periodSeconds: 1, failureThreshold: 120 }
+    const spec = { initContainers: [{ startupProbe }] }
+    expect(objects({ sidecar: true }).at(-1)).toMatchObject({ spec: { template: { spec } } })
   })
 
   it('grant nothing that was not asked for', () => {
@@ -130,6 +151,10 @@ it.each([
   [{ command: 'node my\\ job.js' }, 'billing', 'INVALID_OPTIONS'],
   [{ command: 'sh -c "echo \\"a\\""' }, 'billing', 'INVALID_OPTIONS'],
   [{ command: "sh -c 'node main.js" }, 'billing', 'INVALID_OPTIONS'],
+  [{ library: true, sidecar: true }, 'billing', 'INVALID_OPTIONS'],
+  [{ library: true, probes: true }, 'billing', 'INVALID_OPTIONS'],
+  [{ library: true, jobs: 'report' }, 'billing', 'INVALID_OPTIONS'],
+  [{ library: true, mandateImage: 'mandate:1' }, 'billing', 'INVALID_OPTIONS'],
   [{ sidecar: 'maybe' }, 'billing', 'INVALID_OPTIONS'],
 ])('%o for %s is refused with %s', (flags, name, code) => {
   expect(() => asked(flags, name)).toThrow(expect.objectContaining({ code }))

@@ -15,10 +15,12 @@ import { print, printError, printJson } from '../../terminal/streams.ts'
 import { kustomizationFor, objectsFor } from './documents.ts'
 import type { ManifestFile } from './documents.ts'
 import { checkedImage, checkedName, checkedNamespace } from './plan.ts'
-import type { ManifestPlan } from './plan.ts'
+import type { ManifestPlan, Shape } from './plan.ts'
 import { manifestSettings } from './settings.ts'
 import type { ValuesOf } from '../../config/read-settings.ts'
 import { invalidOption } from '../../../input/invalid-option.ts'
+
+type Values = ValuesOf<typeof manifestSettings>
 
 /** These flags are often filled from a shell variable, which may be unset. */
 const DEFAULT_IF_EMPTY = ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset']
@@ -58,24 +60,25 @@ export async function manifests(context: CommandContext): Promise<number> {
 export function planOf(context: CommandContext): ManifestPlan {
   const name = checkedName(context.operands[0] ?? '')
   const values = valuesOf(context)
-  const { namespace, sidecar, image, mandateImage, command, out: _out, ...others } = values
+  const {
+    namespace,
+    image,
+    mandateImage,
+    command,
+    library: _library,
+    sidecar: _sidecar,
+    out: _out,
+    ...others
+  } = values
   const jobs = values.jobs
     .split(',')
     .map((job) => job.trim())
     .filter((job) => job !== '')
-  const conflict = (['sidecar', 'probes', 'service'] as const).find((flag) => values[flag])
-  if (jobs.length > 0 && conflict !== undefined)
-    throw invalidOption(
-      '--jobs',
-      values.jobs,
-      `no --${conflict} with it, because jobs have no standing leader`,
-    )
-  const leaderShape = sidecar ? 'sidecar' : 'run'
   return {
     ...others,
     name,
     namespace: checkedNamespace(namespace),
-    shape: jobs.length > 0 ? 'jobs' : leaderShape,
+    shape: shapeOf(values, jobs.length > 0),
     jobs,
     image: checkedImage('image', image ?? `${name}:latest`),
     mandateImage: checkedImage('mandate-image', mandateImage ?? `mandate:${version}`),
@@ -83,7 +86,26 @@ export function planOf(context: CommandContext): ManifestPlan {
   }
 }
 
-function valuesOf(context: CommandContext): ValuesOf<typeof manifestSettings> {
+/** @throws INVALID_OPTIONS for a flag that has no meaning in the chosen shape */
+function shapeOf(values: Values, hasJobs: boolean): Shape {
+  const firstGiven = (...flags: readonly string[]) => flags.find((flag) => Reflect.get(values, flagKey(flag)))
+  if (hasJobs) {
+    const conflict = firstGiven('library', 'sidecar', 'probes', 'service')
+    if (conflict === undefined) return 'jobs'
+    throw invalidOption(
+      '--jobs',
+      values.jobs,
+      `no --${conflict} with it, because jobs have no standing leader`,
+    )
+  }
+  if (!values.library) return values.sidecar ? 'sidecar' : 'run'
+  const conflict = firstGiven('sidecar', 'probes', 'mandate-image')
+  if (conflict === undefined) return 'library'
+  const message = `--${conflict} cannot be used with --library, because those pods run only your program`
+  throw new MandateError('INVALID_OPTIONS', message, { option: `--${conflict}` })
+}
+
+function valuesOf(context: CommandContext): Values {
   const flags = { ...context.flags }
   const env = { ...context.env }
   for (const flag of DEFAULT_IF_EMPTY.filter((each) => flags[flagKey(each)] === '')) {

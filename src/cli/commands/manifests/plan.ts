@@ -2,7 +2,7 @@
 import { MandateError } from '../../../errors.ts'
 import { invalidOption } from '../../../input/invalid-option.ts'
 
-export type Shape = 'run' | 'sidecar' | 'jobs'
+export type Shape = 'run' | 'sidecar' | 'library' | 'jobs'
 export type Preset = 'fast' | 'default' | 'calm'
 
 export interface ManifestPlan {
@@ -11,14 +11,14 @@ export interface ManifestPlan {
   readonly namespace: string
   /**
    * With `run`, one image contains both the program and `mandate`. With `sidecar`, `serve` runs in a second container.
-   * With `jobs`, the program runs on every replica and uses `mandate/jobs`.
+   * With `library` and `jobs`, the program runs on every replica, and calls `createElection()` or `createJobs()`.
    */
   readonly shape: Shape
   readonly jobs: readonly string[]
   readonly image: string
   /** The image of the sidecar. */
   readonly mandateImage: string
-  /** The command that `mandate run` starts. */
+  /** The program and its arguments. With a sidecar, the image starts its own command instead. */
   readonly command: readonly string[]
   readonly replicas: number
   /** Whether `mandate run` serves a readiness probe and metrics. The sidecar always does. */

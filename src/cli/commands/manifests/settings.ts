@@ -11,9 +11,14 @@ export const manifestSettings = {
   image: { flag: '--image <image>', help: 'the program (default: NAME:latest)', ...anyText },
   command: {
     flag: '--command <command>',
-    help: 'the command that mandate run starts, split at unquoted spaces',
+    help: 'the command that starts the program, split at unquoted spaces',
     fallback: 'node main.js',
     ...anyText,
+  },
+  library: {
+    flag: '--library',
+    help: 'for a program that calls createElection(): start it directly, instead of wrapping it in mandate run',
+    ...toggle,
   },
   sidecar: {
     flag: '--sidecar',

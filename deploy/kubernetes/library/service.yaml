@@ -1,0 +1,9 @@
+# Reaches the leader only. It follows an election by a moment: it routes, and does not protect.
+apiVersion: v1
+kind: Service
+metadata: { name: billing-leader, namespace: default }
+spec:
+  selector: { app: billing, mandate.dev/leader: billing }
+  ports:
+    # 8080 stands for where the program listens.
+    - { name: http, port: 80, targetPort: 8080 }
