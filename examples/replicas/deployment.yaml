@@ -22,6 +22,11 @@ spec:
     spec:
       # For the program to stop, and for another replica to take over the vote.
       terminationGracePeriodSeconds: 30
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        seccompProfile: { type: RuntimeDefault }
       # Losing a node must not take most voters with it.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -44,3 +49,6 @@ spec:
           readinessProbe: { httpGet: { path: /readyz, port: 4040 }, periodSeconds: 5 }
           volumeMounts:
             - { name: secret, mountPath: /etc/billing, readOnly: true }
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: ['ALL'] }

@@ -29,8 +29,13 @@ spec:
     metadata: { labels: { app: billing } }
     spec:
       terminationGracePeriodSeconds: 30
-      # The group of the user in the image, so that it can write to the volume.
-      securityContext: { fsGroup: 65532 }
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 65532
+        runAsGroup: 65532
+        # Lets that user write to the volume.
+        fsGroup: 65532
+        seccompProfile: { type: RuntimeDefault }
       # Losing a node must not take most voters with it.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -54,3 +59,6 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: secret, mountPath: /etc/billing, readOnly: true }
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: ['ALL'] }

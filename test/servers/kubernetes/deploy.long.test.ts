@@ -1,14 +1,24 @@
 /** The output of `mandate manifests` on a real API server, with a service account that has only the rights in it. */
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { readdirSync, readFileSync } from 'node:fs'
+import { join, resolve } from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
-import { parseAllDocuments } from 'yaml'
 import { findServer } from '../../../scripts/servers.mjs'
 import { eventually } from '../../integration/loopback.ts'
 import { Stage, job, until } from '../../cli/processes.ts'
 import type { Mandate } from '../../cli/processes.ts'
 import { KubernetesServer } from '../kubernetes.ts'
 import { ServerProcess } from '../server-process.ts'
+import {
+  accountKubeconfig,
+  apply,
+  backendIn,
+  created,
+  knownHere,
+  minorVersion,
+  objectsIn,
+  type KubernetesObject,
+} from './manifests.ts'
 
 let server: KubernetesServer
 let stage: Stage
@@ -19,94 +29,28 @@ afterAll(() => server.close())
 beforeEach(() => void (stage = new Stage()))
 afterEach(() => stage.close())
 
-interface KubernetesObject {
-  readonly apiVersion: string
-  readonly kind: string
-  readonly metadata: {
-    readonly name: string
-    readonly namespace?: string
-    readonly labels?: Record<string, string>
-  }
-}
-
-const collections: Readonly<Record<string, string>> = {
-  ServiceAccount: 'serviceaccounts',
-  Role: 'roles',
-  RoleBinding: 'rolebindings',
-  FlowSchema: 'flowschemas',
-  Service: 'services',
-  Deployment: 'deployments',
-}
-
-function pathOf({ apiVersion, kind, metadata }: KubernetesObject): string {
-  const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`
-  const scope = metadata.namespace === undefined ? '' : `/namespaces/${metadata.namespace}`
-  return `${root}${scope}/${collections[kind] ?? expect.fail(`no collection of ${kind}`)}`
-}
-
 /** Prints the manifests of an election and applies them. Returns the kubeconfig of their service account. */
 async function deployed(name: string, ...flags: readonly string[]) {
   const namespace = `${name}-jobs`
-  await created('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } })
+  await server.namespace(namespace)
   const { stdout, code } = await stage.finish(['manifests', name, '--namespace', namespace, ...flags])
   expect(code).toBe(0)
-  const objects = parseAllDocuments(stdout).map((document) => document.toJS() as KubernetesObject)
-  for (const object of objects) {
-    const known = await knownHere(object)
-    await created(pathOf(known), known)
-  }
-  const account = `/api/v1/namespaces/${namespace}/serviceaccounts/${name}-election/token`
-  const { body } = await server.call('POST', account, {
-    apiVersion: 'authentication.k8s.io/v1',
-    kind: 'TokenRequest',
-    spec: {},
-  })
-  const { token } = (body as { status: { token: string } }).status
-  const kubeconfig = join(stage.folder, `${name}.kubeconfig`)
-  const ca = Buffer.from(server.authorities).toString('base64')
-  const config = {
-    'current-context': 'test',
-    contexts: [{ name: 'test', context: { cluster: 'test', user: 'test', namespace } }],
-    clusters: [{ name: 'test', cluster: { server: server.url, 'certificate-authority-data': ca } }],
-    users: [{ name: 'test', user: { token } }],
-  }
-  writeFileSync(kubeconfig, JSON.stringify(config))
-  const container = JSON.stringify(objects.find(({ kind }) => kind === 'Deployment'))
-  const backend = /"name":"MANDATE_BACKEND","value":"([^"]*)"/.exec(container)?.[1] ?? ''
-  return { namespace, backend, kubeconfig }
-}
-
-/** The same object for servers before Kubernetes 1.29, in which FlowSchemas were beta, and sidecars did not exist. */
-async function knownHere(object: KubernetesObject): Promise<KubernetesObject> {
-  const { body } = await server.call('GET', '/version')
-  const minor = Number.parseInt((body as { minor: string }).minor, 10)
-  if (minor >= 29) return object
-  if (object.kind === 'FlowSchema') {
-    const version = minor >= 26 ? 'v1beta3' : minor >= 23 ? 'v1beta2' : 'v1beta1'
-    return { ...object, apiVersion: `flowcontrol.apiserver.k8s.io/${version}` }
-  }
-  if (object.kind !== 'Deployment') return object
-  const { spec } = object as unknown as { spec: { template: { spec: PodSpec } } }
-  const { initContainers = [], containers } = spec.template.spec
-  const plain = { ...spec.template.spec, initContainers: [], containers: [...initContainers, ...containers] }
-  return { ...object, spec: { ...spec, template: { ...spec.template, spec: plain } } } as KubernetesObject
-}
-
-interface PodSpec {
-  readonly initContainers?: readonly object[]
-  readonly containers: readonly object[]
-}
-
-async function created(path: string, object: object): Promise<void> {
-  const { status, body } = await server.call('POST', path, object)
-  expect({ status, said: status === 201 ? '' : body, path }).toEqual({ status: 201, said: '', path })
+  const objects = objectsIn(stdout)
+  await apply(server, objects)
+  const kubeconfig = await accountKubeconfig(server, namespace, `${name}-election`)
+  return { namespace, backend: backendIn(objects), kubeconfig }
 }
 
 /** The pod for the kubelet. Without one it stays pending, but can still be labelled. */
 async function pod(namespace: string, name: string): Promise<() => Promise<Record<string, string>>> {
   const path = `/api/v1/namespaces/${namespace}/pods`
   const spec = { containers: [{ name: 'main', image: 'none' }] }
-  await created(path, { apiVersion: 'v1', kind: 'Pod', metadata: { name, labels: { app: 'x' } }, spec })
+  await created(server, path, {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name, labels: { app: 'x' } },
+    spec,
+  })
   return async () => {
     const { body } = await server.call('GET', `${path}/${name}`)
     return (body as KubernetesObject).metadata.labels ?? {}
@@ -245,6 +189,49 @@ describe('the manifests', () => {
   })
 })
 
+it('a pod of every shipped template is admitted under the restricted Pod Security Standard', async () => {
+  const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' }
+  await created(server, '/api/v1/namespaces', { metadata: { name: 'restricted', labels } })
+  const dryRun = (spec: object) =>
+    server.call('POST', '/api/v1/namespaces/restricted/pods?dryRun=All&fieldValidation=Strict', {
+      metadata: { name: 'trial' },
+      spec,
+    })
+  // Older servers do not enforce the standard.
+  if ((await minorVersion(server)) >= 23)
+    expect(await dryRun({ containers: [{ name: 'main', image: 'none' }] })).toMatchObject({ status: 403 })
+
+  const texts = ['deploy/kubernetes', 'examples'].flatMap((top) => {
+    const folder = resolve(import.meta.dirname, '../../..', top)
+    const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((file) =>
+      file.endsWith('.yaml'),
+    )
+    return files.map((file) => ({ file, text: readFileSync(join(folder, file), 'utf8') }))
+  })
+  texts.push({
+    file: '--jobs',
+    text: (await stage.finish(['manifests', 'billing', '--jobs', 'report'])).stdout,
+  })
+  const tried = []
+  for (const { file, text } of texts)
+    for (const object of objectsIn(text)) {
+      const { spec } = await knownHere(server, object)
+      if (spec?.template === undefined) continue
+      // The controller of a StatefulSet adds a volume for each claim.
+      const claims = (spec.volumeClaimTemplates ?? []).map(({ metadata: { name } }) => ({
+        name,
+        persistentVolumeClaim: { claimName: name },
+      }))
+      const { volumes = [], ...rest } = spec.template.spec
+      const { status, body } = await dryRun({ ...rest, volumes: [...volumes, ...claims] })
+      expect(status, `${file}: ${JSON.stringify(body)}`).toBe(201)
+      tried.push(file)
+    }
+  expect(tried).toEqual(
+    expect.arrayContaining(['sidecar/deployment.yaml', 'replicas/statefulset.yaml', '--jobs']),
+  )
+})
+
 it('without the right to label, or without a pod, it leads and reports what is missing', async () => {
   const all = await deployed('bare', '--preset', 'fast')
   const wants = { ...all, backend: `${all.backend}&leader-label=mandate.dev/leader=bare&events=true` }
@@ -276,7 +263,7 @@ it('while the API server hangs it answers 503 but stays alive and ready, and the
       expect(await status('/livez')).toBe(200)
       expect(await status('/readyz')).toBe(200)
       expect(await status('/leader')).toBe(503)
-      await new Promise((resolve) => setTimeout(resolve, 100))
+      await sleep(100)
     }
   } finally {
     server.api.signal('SIGCONT')
