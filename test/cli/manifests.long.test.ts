@@ -33,9 +33,12 @@ test('warns of a flag that a shell has left empty', async () => {
   expect(code).toBe(0)
 })
 
-test('warns of --mandate-image without a sidecar', async () => {
-  const { stderr } = await stage.finish(['manifests', 'billing', '--mandate-image', 'mandate:1'])
-  expect(stderr).toContain('no effect without --sidecar')
+test.each([
+  ['--mandate-image', 'mandate:1'],
+  ['--health-url', 'http://127.0.0.1:8080/healthz'],
+])('warns of %s without a sidecar', async (flag, value) => {
+  const { stderr } = await stage.finish(['manifests', 'billing', flag, value])
+  expect(stderr).toContain(`${flag} has no effect without --sidecar`)
 })
 
 test('writes the same objects as files, with a kustomization that lists them', async () => {

@@ -88,13 +88,16 @@ ${hardening}`
 }
 
 function sidecarContainers(plan: ManifestPlan): string {
-  const { name, image, mandateImage } = plan
+  const { name, image, mandateImage, healthUrl } = plan
+  // Parsing removes or encodes control characters, which a single-quoted YAML string cannot hold.
+  const health = healthUrl === undefined ? [] : ['--health-url', keepDollars(new URL(healthUrl).href)]
+  const args = ['serve', name, '--http', ':4040', ...health].map(quoted).join(', ')
   return `      # A sidecar that starts before the program and stops after it (Kubernetes 1.29).
       initContainers:
         - name: mandate
           image: ${yamlName(mandateImage)}
           restartPolicy: Always
-          args: ['serve', '${name}', '--http', ':4040']
+          args: [${args}]
           env:
 ${candidateEnv(plan)}
 ${tokenEnv(plan)}

@@ -117,6 +117,14 @@ describe('the objects', () => {
     expect(objects({ sidecar: true }).at(-1)).toMatchObject({ spec: { template: { spec } } })
   })
 
+  it('pass the URL of a health check on to the sidecar', () => {
+    const healthUrl = "http://127.0.0.1:8080/it's/healthz?deep=1"
+    const spec = {
+      initContainers: [{ args: ['serve', 'billing', '--http', ':4040', '--health-url', healthUrl] }],
+    }
+    expect(objects({ sidecar: true, healthUrl }).at(-1)).toMatchObject({ spec: { template: { spec } } })
+  })
+
   it('grant nothing that was not asked for', () => {
     const plain = JSON.stringify(objects({}))
     for (const right of ['pods/status', 'events', 'FlowSchema']) expect(plain).not.toContain(right)
@@ -155,6 +163,8 @@ it.each([
   [{ library: true, probes: true }, 'billing', 'INVALID_OPTIONS'],
   [{ library: true, jobs: 'report' }, 'billing', 'INVALID_OPTIONS'],
   [{ library: true, mandateImage: 'mandate:1' }, 'billing', 'INVALID_OPTIONS'],
+  [{ library: true, healthUrl: 'http://127.0.0.1:8080' }, 'billing', 'INVALID_OPTIONS'],
+  [{ sidecar: true, healthUrl: '/healthz' }, 'billing', 'INVALID_OPTIONS'],
   [{ sidecar: 'maybe' }, 'billing', 'INVALID_OPTIONS'],
 ])('%o for %s is refused with %s', (flags, name, code) => {
   expect(() => asked(flags, name)).toThrow(expect.objectContaining({ code }))

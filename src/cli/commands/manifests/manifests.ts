@@ -25,6 +25,8 @@ type Values = ValuesOf<typeof manifestSettings>
 /** These flags are often filled from a shell variable, which may be unset. */
 const DEFAULT_IF_EMPTY = ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset']
 
+const SIDECAR_ONLY = ['mandate-image', 'health-url']
+
 export async function manifests(context: CommandContext): Promise<number> {
   const plan = planOf(context)
   if (plan.shape === 'sidecar' && context.flags['command'] !== undefined)
@@ -35,8 +37,9 @@ export async function manifests(context: CommandContext): Promise<number> {
     )
   for (const flag of DEFAULT_IF_EMPTY)
     if (context.flags[flagKey(flag)] === '') printError(`mandate: --${flag} is empty, so its default is used`)
-  if (plan.shape !== 'sidecar' && context.flags['mandateImage'] !== undefined)
-    printError('mandate: --mandate-image has no effect without --sidecar')
+  for (const flag of SIDECAR_ONLY)
+    if (plan.shape !== 'sidecar' && context.flags[flagKey(flag)] !== undefined)
+      printError(`mandate: --${flag} has no effect without --sidecar`)
   const objects = objectsFor(plan)
   const { out } = valuesOf(context)
   if (out !== undefined) {
@@ -99,7 +102,7 @@ function shapeOf(values: Values, hasJobs: boolean): Shape {
     )
   }
   if (!values.library) return values.sidecar ? 'sidecar' : 'run'
-  const conflict = firstGiven('sidecar', 'probes', 'mandate-image')
+  const conflict = firstGiven('sidecar', 'probes', ...SIDECAR_ONLY)
   if (conflict === undefined) return 'library'
   const message = `--${conflict} cannot be used with --library, because those pods run only your program`
   throw new MandateError('INVALID_OPTIONS', message, { option: `--${conflict}` })

@@ -18,6 +18,8 @@ export interface ManifestPlan {
   readonly image: string
   /** The image of the sidecar. */
   readonly mandateImage: string
+  /** Where the sidecar checks the program. */
+  readonly healthUrl: string | undefined
   /** The program and its arguments. With a sidecar, the image starts its own command instead. */
   readonly command: readonly string[]
   readonly replicas: number

@@ -1,4 +1,5 @@
 /** The settings of `mandate manifests`. */
+import { serveSettings } from '../../config/http-settings.ts'
 import { anyText, oneOf, toggle, wholeNumber, type SettingTable } from '../../config/setting.ts'
 
 export const manifestSettings = {
@@ -35,6 +36,10 @@ export const manifestSettings = {
     flag: '--mandate-image <image>',
     help: "the sidecar's image, built from deploy/Dockerfile",
     ...anyText,
+  },
+  healthUrl: {
+    ...serveSettings.healthUrl,
+    help: 'have the sidecar campaign only while your program answers this URL with 2xx',
   },
   probes: {
     flag: '--probes',
