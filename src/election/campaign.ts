@@ -14,6 +14,7 @@ import type { HealthWatch } from './health.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 import { logLeadership } from './logger.ts'
 import type { ElectionSettings } from './options.ts'
+import { adviseIfParentLeads } from './parent-run.ts'
 import { cancelled, linkSignals, orAborted } from '../waiting/abort.ts'
 import { inCurrentContext } from '../waiting/async-context.ts'
 import { backOffMs, isTransient } from '../waiting/back-off.ts'
@@ -164,6 +165,7 @@ async function campaignOnce(
   if (!isFailureElection(name)) publish('mandate:campaign', () => ({ election: name, candidateId }))
   attempt?.entered(share.session)
   let rivalToken: bigint | undefined
+  let hasWaited = false
   const entry = new Entry(settings, share.session, {
     hints,
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
@@ -171,6 +173,8 @@ async function campaignOnce(
       tracker.waits('standby')
       context.accepted()
       attempt?.waiting()
+      if (attempt === undefined && !hasWaited) void adviseIfParentLeads(settings, share.session, signal)
+      hasWaited = true
     },
     rivalIsAlive: (leader) => {
       // On other stores a single attempt observes the election, which also shows whether the leader's lease holds.

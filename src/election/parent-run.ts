@@ -1,0 +1,36 @@
+/** Detects a program that campaigns for the election which its own `mandate run` holds, and so would wait forever. */
+import type { Guarantee, Session } from '../contract/backend.ts'
+import type { LeaderOf } from './leader.ts'
+import { currentState } from './observe.ts'
+import type { ElectionSettings } from './options.ts'
+import { RetryRule } from './retry-rule.ts'
+
+const ADVICE =
+  'it is held by the `mandate run` that started this process, so this candidate waits forever. ' +
+  'Start the program without `mandate run` (on Kubernetes: `mandate manifests --library`), or remove the election from the program'
+
+/**
+ * Call this once the campaign waits. The name alone proves nothing, because on another store it is another election.
+ * Never rejects.
+ */
+export async function adviseIfParentLeads(
+  settings: ElectionSettings,
+  session: Session,
+  signal: AbortSignal,
+): Promise<void> {
+  if (settings.logger === null || process.env['MANDATE_ELECTION'] !== settings.name) return
+  const retryRule = new RetryRule(settings.backend, 'observe')
+  const source = { settings, retryRule, closed: signal, observer: () => Promise.resolve(session) }
+  const state = await currentState(source, undefined).catch(() => undefined)
+  if (state?.type === 'led' && isParent(state.leader)) settings.advise(ADVICE)
+}
+
+/**
+ * Compares a leader with the variables that `mandate run` sets for its command. In an advisory election only peers can
+ * campaign, so the command gets an error there.
+ */
+function isParent(leader: LeaderOf<Guarantee>): boolean {
+  const { MANDATE_ID, MANDATE_TOKEN, MANDATE_TOKEN_SCOPE } = process.env
+  if (leader.id !== MANDATE_ID || !('token' in leader)) return false
+  return String(leader.token) === MANDATE_TOKEN && leader.tokenScope === MANDATE_TOKEN_SCOPE
+}
