@@ -71,7 +71,9 @@ export class Observer {
     if (page.includes('<title>One moment')) return { problems: ['not read yet'], signs: [] }
     const problems = [...page.matchAll(/<li><p>(.*?)<\/p>/g)]
       .map(([, html = '']) => textOf(html))
-      .filter((text) => text.includes(`'${name}`) || /^(Cannot read|The cluster)/.test(text))
+      .filter(
+        (text) => text.includes(`'${name}`) || /^(Cannot read|The cluster|The peers|No peer)/.test(text),
+      )
     return { problems, signs: signsIn(metrics, name) }
   }
 
