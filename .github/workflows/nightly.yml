@@ -38,6 +38,7 @@ jobs:
             slow,
             incidents,
             upgrade-all,
+            upgrade-stores,
             maintenance,
             mutants,
             chaos,
@@ -52,7 +53,7 @@ jobs:
     steps:
       - uses: actions/checkout@v5
         with:
-          fetch-depth: ${{ matrix.step == 'upgrade-all' && '0' || '1' }} # It builds earlier releases.
+          fetch-depth: ${{ startsWith(matrix.step, 'upgrade') && '0' || '1' }} # They build earlier releases.
       - if: matrix.step == 'client-go'
         uses: actions/setup-go@v6
         with:

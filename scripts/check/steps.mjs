@@ -154,6 +154,20 @@ export const nightlySteps = [
     ...FOR_UPGRADES,
   },
   {
+    name: 'upgrade-stores',
+    commands: [
+      [
+        'env',
+        'MANDATE_STORES=mysql,mongodb,etcd,consul,zookeeper,kubernetes,bully',
+        'VITEST_MAX_WORKERS=1',
+        ...vitest('--project', 'long', 'test/upgrade/rolling', 'test/upgrade/stored-data'),
+      ],
+    ],
+    servers: ['consul', 'etcd', 'kubernetes', 'mariadb', 'mongodb', 'zookeeper'],
+    packages: ['default-jdk-headless', 'openssl'],
+    needsHistory: true,
+  },
+  {
     name: 'demos',
     commands: [mandate('demo', '--json'), mandate('compare', '--environment', 'processes', '--trials', '1')],
   },

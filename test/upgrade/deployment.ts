@@ -2,24 +2,15 @@
 import { fork, type ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
-import { peerIds, type PeerId } from '../cli/cluster.ts'
+import type { PeerId } from '../cli/cluster.ts'
 import { Stage } from '../cli/processes.ts'
-import { PostgresServer } from '../servers/postgres.ts'
-import { RedisServer } from '../servers/redis.ts'
-import { checkout, has, type Build } from './releases.ts'
+import { checkout, type Build } from './releases.ts'
 import type { Call, Claim, Commands, Report, Settings } from './replica.ts'
+import { leaseMsOf, STORES, type RunningStore, type Store } from './stores.ts'
 
-export const leaseMs = 3000
 export const SLOWLY = { timeout: 60_000 }
 export const YEARLY = '0 3 1 1 *'
 export const KEYS = ['acme', 'Zürich', '🦊', '42', ...Array.from({ length: 8 }, (_, n) => `shard-${n}`)]
-
-const SERVERS = { postgres: PostgresServer, redis: RedisServer }
-export type Store = keyof typeof SERVERS | 'raft'
-
-export const storesOf = (version: string): Store[] =>
-  has(version, 'databases') ? ['postgres', 'redis', 'raft'] : ['raft']
 
 export class Replica {
   readonly id: string
@@ -29,11 +20,15 @@ export class Replica {
   readonly #reports: Report[] = []
   readonly #calls = new Map<number, (answer: Extract<Report, { type: 'answer' }>) => void>()
 
-  constructor(peer: PeerId, settings: Settings) {
+  constructor(peer: PeerId, settings: Settings, env: RunningStore['env']) {
     this.id = settings.id
     this.peer = peer
     const program = join(checkout.folder, 'dist/test/upgrade/replica.js')
-    this.#process = fork(program, [JSON.stringify(settings)], { execArgv: [], serialization: 'advanced' })
+    this.#process = fork(program, [JSON.stringify(settings)], {
+      env: { PATH: process.env['PATH'], ...env },
+      execArgv: [],
+      serialization: 'advanced',
+    })
     this.#ended = once(this.#process, 'exit')
     this.#process.on('message', (report: Report) => {
       if (report.type === 'answer') this.#calls.get(report.call)?.(report)
@@ -75,46 +70,46 @@ export class Replica {
 export class Deployment {
   /** Includes those that have ended. */
   readonly replicas: Replica[] = []
-  readonly #stage = new Stage()
+  readonly #stage: Stage
   readonly #store: Store
-  readonly #server: PostgresServer | RedisServer | undefined
-  readonly #peers: Readonly<Record<string, string>>
+  readonly #running: RunningStore
 
-  private constructor(
-    store: Store,
-    server: PostgresServer | RedisServer | undefined,
-    ports: readonly number[],
-  ) {
+  private constructor(stage: Stage, store: Store, running: RunningStore) {
+    this.#stage = stage
     this.#store = store
-    this.#server = server
-    this.#peers = Object.fromEntries(peerIds.map((id, index) => [id, `127.0.0.1:${ports[index]}`]))
+    this.#running = running
   }
 
   static async on(store: Store): Promise<Deployment> {
-    if (store === 'raft') return new Deployment(store, undefined, await freePorts(peerIds.length))
-    return new Deployment(store, await SERVERS[store].start(), [])
+    const stage = new Stage()
+    try {
+      return new Deployment(stage, store, await STORES[store](leaseMsOf(store), stage.folder))
+    } catch (error) {
+      await stage.close()
+      throw error
+    }
+  }
+
+  get leaseMs(): number {
+    return leaseMsOf(this.#store)
   }
 
   dataDirOf(peer: PeerId): string {
     return join(this.#stage.folder, peer)
   }
 
-  /** On Raft the replica is that peer, with the data directory of its predecessor. */
   start({ name, folder }: Build, peer: PeerId): Replica {
-    const options = this.#server
-      ? { database: this.#server.url, leaseMs }
-      : { self: peer, peers: this.#peers, dataDir: this.dataDirOf(peer), timing: { leaseMs } }
+    const options = this.#running.options(peer)
     const id = `${peer}${this.replicas.length}-${name}`
-    const replica = new Replica(peer, { id, folder, store: this.#store, options })
+    const replica = new Replica(peer, { id, folder, store: this.#store, options }, this.#running.env)
     this.replicas.push(replica)
     return replica
   }
 
   /** Runs the CLI of a release on the store. */
   mandate({ folder }: Build, ...args: string[]) {
-    const peers = Object.entries(this.#peers).map((peer) => peer.join('@'))
     this.#stage.program = join(folder, 'bin/mandate.js')
-    return this.#stage.finish(args, { MANDATE_BACKEND: this.#server?.url ?? `raft://${peers.join(',')}` })
+    return this.#stage.finish(args, { MANDATE_BACKEND: this.#running.url, ...this.#running.env })
   }
 
   /** The messages of all replicas about data that they could not read. */
@@ -126,6 +121,6 @@ export class Deployment {
   async close(): Promise<void> {
     await Promise.all(this.replicas.map((replica) => replica.stop('SIGKILL')))
     await this.#stage.close()
-    await this.#server?.close()
+    await this.#running.server?.close()
   }
 }

@@ -9,8 +9,10 @@ import { root } from '../../scripts/check/steps.mjs'
 const execute = promisify(execFile)
 const versions = Object.keys(releaseCommits)
 
+export const previousVersion = versions.at(-1)!
+
 /** The previous release, or all with `MANDATE_RELEASES=all`. */
-export const testedVersions = process.env['MANDATE_RELEASES'] === 'all' ? versions : versions.slice(-1)
+export const testedVersions = process.env['MANDATE_RELEASES'] === 'all' ? versions : [previousVersion]
 
 /** The first release with each feature. `controls` came together with retries and the history of runs. */
 const SINCE = {

@@ -2,8 +2,9 @@
 import { beforeAll, describe, it, type ExpectStatic } from 'vitest'
 import { verdictOn, type LeadershipRecord } from '../chaos/oracle.ts'
 import { peerIds, type PeerId } from '../cli/cluster.ts'
-import { Deployment, KEYS, leaseMs, SLOWLY, storesOf, YEARLY, type Replica } from './deployment.ts'
+import { Deployment, KEYS, SLOWLY, YEARLY, type Replica } from './deployment.ts'
 import { built, checkout, has, testedVersions, type Build } from './releases.ts'
+import { storesOf, TEST_OPTIONS } from './stores.ts'
 
 class Rollout {
   readonly #running = new Map<PeerId, Replica>()
@@ -55,7 +56,7 @@ class Rollout {
 
     // A standby that cannot read the other release's renewals would take over after one lease.
     const claimedAt = () => Math.max(0, ...running.flatMap(({ claims }) => claims.map(({ at }) => at)))
-    await expect.poll(claimedAt, SLOWLY).toBeGreaterThan(claimedAt() + 1.25 * leaseMs)
+    await expect.poll(claimedAt, SLOWLY).toBeGreaterThan(claimedAt() + 1.25 * this.#deployment.leaseMs)
 
     if (has(this.#version, 'spreads')) {
       const keys = () => running.map((replica) => subjectsOf(replica).filter((key) => KEYS.includes(key)))
@@ -112,9 +113,9 @@ describe.each(testedVersions)('replicas of %s and of the checkout', (version) =>
   let release: Build
   beforeAll(async () => void (release = await built(version)))
 
-  it.concurrent.for(storesOf(version))(
+  it.for(storesOf(version))(
     'share their work on %s through an upgrade and a rollback',
-    { timeout: 280_000 },
+    TEST_OPTIONS,
     async (store, { expect, onTestFinished }) => {
       const deployment = await Deployment.on(store)
       onTestFinished(() => deployment.close())

@@ -3,8 +3,9 @@ import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, it, type ExpectStatic } from 'vitest'
 import { peerIds } from '../cli/cluster.ts'
-import { Deployment, KEYS, SLOWLY, storesOf, YEARLY, type Replica, type Store } from './deployment.ts'
+import { Deployment, KEYS, SLOWLY, YEARLY, type Replica } from './deployment.ts'
 import { built, checkout, has, testedVersions, type Build } from './releases.ts'
+import { isEmbedded, storesOf, TEST_OPTIONS, type Store } from './stores.ts'
 
 const MINUTE_MS = 60_000
 const CENTURY_MS = 100 * 365 * 86_400_000
@@ -56,10 +57,13 @@ const jobs: Story = async (scene) => {
   }
 }
 
-const commands: Story = async ({ expect, deployment, release }) => {
+const commands: Story = async ({ expect, deployment, store, release }) => {
+  // With bully only peers can lead, and the replicas are all three of them.
+  if (store === 'bully') return async () => undefined
   const run = (build: Build) =>
-    deployment.mandate(build, 'run', 'backup', '--once-per', '24h', '--lease', '5s', '--', 'echo', 'ran')
-  expect(await run(release)).toMatchObject({ code: 0, stdout: 'ran\n' })
+    deployment.mandate(build, 'run', 'backup', '--once-per', '24h', '--lease', '10s', '--', 'echo', 'ran')
+  const first = await run(release)
+  expect(first, first.stderr).toMatchObject({ code: 0, stdout: 'ran\n' })
   return async () => expect(await run(checkout)).toMatchObject({ code: 0, stdout: '' })
 }
 
@@ -158,25 +162,21 @@ describe.each(testedVersions)('the checkout opens what %s has stored', (version)
   let release: Build
   beforeAll(async () => void (release = await built(version)))
 
-  it.concurrent.for(storesOf(version))(
-    'on %s',
-    { timeout: 280_000 },
-    async (store, { expect, onTestFinished }) => {
-      const deployment = await Deployment.on(store)
-      onTestFinished(() => deployment.close())
-      const peers = store === 'raft' ? peerIds : peerIds.slice(0, 1)
-      const start = (build: Build) => peers.map((peer) => deployment.start(build, peer))[0]!
+  it.for(storesOf(version))('on %s', TEST_OPTIONS, async (store, { expect, onTestFinished }) => {
+    const deployment = await Deployment.on(store)
+    onTestFinished(() => deployment.close())
+    const peers = isEmbedded(store) ? peerIds : peerIds.slice(0, 1)
+    const start = (build: Build) => peers.map((peer) => deployment.start(build, peer))[0]!
 
-      const scene = { expect, deployment, store, release, old: start(release), tick: Date.now() - MINUTE_MS }
-      const checks = []
-      for (const [feature, story] of STORIES) if (has(version, feature)) checks.push(await story(scene))
-      if (store === 'raft' && has(version, 'snapshots')) await compact(scene)
-      checks.unshift(await elections(scene))
-      await Promise.all(deployment.replicas.map((replica) => replica.stop('SIGKILL')))
+    const scene = { expect, deployment, store, release, old: start(release), tick: Date.now() - MINUTE_MS }
+    const checks = []
+    for (const [feature, story] of STORIES) if (has(version, feature)) checks.push(await story(scene))
+    if (store === 'raft' && has(version, 'snapshots')) await compact(scene)
+    checks.unshift(await elections(scene))
+    await Promise.all(deployment.replicas.map((replica) => replica.stop('SIGKILL')))
 
-      const replica = start(checkout)
-      for (const check of checks) await check(replica)
-      expect(deployment.damage).toEqual([])
-    },
-  )
+    const replica = start(checkout)
+    for (const check of checks) await check(replica)
+    expect(deployment.damage).toEqual([])
+  })
 })
