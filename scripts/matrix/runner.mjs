@@ -39,12 +39,14 @@ export async function pack() {
 }
 
 const words = process.argv.slice(2)
+const ran = []
 const failed = []
 
 /** Runs the steps that the command line selects, and prints a line for each. */
 export async function checkInOrder(steps) {
   for (const { name, check } of steps) {
     if (words.length > 0 && !words.some((word) => name.includes(word))) continue
+    ran.push(name)
     const startedAt = performance.now()
     let problem = ''
     try {
@@ -59,7 +61,10 @@ export async function checkInOrder(steps) {
   }
 }
 
+/** Prints the result. A word that has selected nothing fails, or a renamed check would silently drop out of CI. */
 export function finish(name) {
+  for (const word of words)
+    if (!ran.some((each) => each.includes(word))) failed.push(`no check has '${word}' in its name`)
   console.log(failed.length === 0 ? `${name}: all passed` : `${name}: failed: ${failed.join('; ')}`)
   process.exitCode = failed.length === 0 ? 0 : 1
 }
