@@ -87,7 +87,8 @@ async function runTests(steps) {
   const paths = new Set(steps.flatMap((step) => step.tests()))
   const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--project', 'long', '--project', 'quick']
   // Three workers suit two cores, which the servers need as well.
-  const env = { ...allowedSkips(steps), VITEST_MAX_WORKERS: '3' }
+  const workers = steps.some(({ isSerial }) => isSerial) ? '1' : '3'
+  const env = { ...allowedSkips(steps), VITEST_MAX_WORKERS: workers }
   const { ok, files } = await execute([process.execPath, ...vitest, ...paths], { env })
   const whole = { name, ok, ms: performance.now() - startedAt, files }
   if (steps.length === 1) return [whole]

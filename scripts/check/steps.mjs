@@ -11,6 +11,7 @@ import { join, resolve } from 'node:path'
  * @property {readonly string[]} [packages] the Debian packages that it needs
  * @property {boolean} [needsRoot]
  * @property {boolean} [needsHistory] it builds earlier releases from their commits
+ * @property {boolean} [isSerial] its test files run one at a time, because a busy machine makes them inconclusive
  * @property {boolean} [isIdle] it has no time limits, so it can use the idle time of the long tests
  */
 
@@ -138,6 +139,7 @@ export const nightlySteps = [
   {
     name: 'maintenance',
     tests: () => longFiles.filter(isMaintenance),
+    isSerial: true,
     servers: ['consul', 'etcd', 'mongodb', 'redis', 'zookeeper'],
     packages: ['default-jdk-headless'],
   },

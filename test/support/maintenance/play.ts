@@ -4,6 +4,7 @@
  *
  * Stores elect in random time, so no duration is asserted. Work has to survive an event only if a plain client's outage
  * was clearly shorter than its settings tolerate. It has to resume after every event, and must never overlap.
+ * A run in which no event demanded survival is inconclusive. Only such a run is repeated, once and on fresh servers.
  */
 import { setTimeout as pause } from 'node:timers/promises'
 import { expect, it, onTestFailed, onTestFinished } from 'vitest'
@@ -62,7 +63,7 @@ export function crash(leader: () => Promise<Pick<Server, 'process'>>): Step {
 export function testMaintenance(name: string, start: () => Promise<MaintainedStore>): void {
   it(
     `work on ${name} stays exclusive during maintenance, and stops only if it must`,
-    { timeout: 900_000 },
+    { timeout: 900_000, retry: { count: 1, condition: /^inconclusive:/ } },
     async () => {
       const store = await start()
       const meter = new OutageMeter(() => store.write())
@@ -72,6 +73,7 @@ export function testMaintenance(name: string, start: () => Promise<MaintainedSto
       onTestFinished(() => (console.log([name, ...report].join('\n  ')), meter.stop(), workload.close()))
 
       const forgettable = new Set<Work['tick']>()
+      let hasDemandedSurvival = false
       await untilSettled(workload, meter)
       for (const step of store.steps) {
         const sinceMs = monotonicMs()
@@ -85,6 +87,7 @@ export function testMaintenance(name: string, start: () => Promise<MaintainedSto
           const toleratedMs = store.toleratedMs[kind === 'run' ? 'run' : 'backend']
           return stallMs < STALL_MAX_MS && isClearlyShorter(outageMs, toleratedMs)
         })
+        hasDemandedSurvival ||= demanded.length > 0
         const summary =
           `${step.name}: outage ${seconds(outageMs)}, stall ${seconds(stallMs)}, had to survive [${demanded.join()}], ` +
           `stopped [${stopped.map((kind) => `${kind} for ${seconds(idleMs(work, kind))}`).join()}]`
@@ -103,6 +106,10 @@ export function testMaintenance(name: string, start: () => Promise<MaintainedSto
       const ticks = ofKind(work, 'job').flatMap(({ tick }) => (forgettable.has(tick) ? [] : [tick]))
       expect(ticks).toEqual([...new Set(ticks)])
       expect(workload.exited).toBe(0)
+      // This comes last, so that a breach of safety fails first and is never repeated.
+      const promisesSurvival = Object.values(store.toleratedMs).some((ms) => isClearlyShorter(0, ms))
+      if (promisesSurvival && !hasDemandedSurvival)
+        throw new Error(`inconclusive: stalls or long outages excused every event\n${report.join('\n')}`)
     },
   )
 }
