@@ -1,6 +1,6 @@
 /**
- * Metrics in Prometheus's text format 0.0.4. We do not use the usual package, because it keeps a global registry, and
- * adds process metrics that a library must not add.
+ * Metrics in Prometheus's text format 0.0.4. We do not use the usual package, because by default it keeps a global
+ * registry, which a library must leave to the application.
  */
 
 export type Labels = Readonly<Record<string, string>>
