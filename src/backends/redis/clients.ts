@@ -261,6 +261,7 @@ async function overIoRedis(
         : given.duplicate({ ...own, ...sentinelsFrom(firstSentinel, given.options) })
   // The connections to the sentinels start at 'connect'. Version 5 prints their errors until they have a listener.
   commands.on('connect', () => subscribeToSentinels(commands, contact))
+  commands.on('+node', ignoreFailedAsking)
   await open(commands)
   const masters = commands.nodes?.('master') ?? []
   const ownerNow = (): string | undefined => commands.slots?.[keySlot(channel)]?.[0]
@@ -286,6 +287,15 @@ async function overIoRedis(
     run: (script, keys, args) => commands.eval(script, keys.length, ...keys, ...args),
     runHash: (hash, keys, args) => commands.evalsha(hash, keys.length, ...keys, ...args),
   }
+}
+
+/**
+ * While a slot moves, a cluster of `ioredis` sends ASKING to a node and drops the promise, so a rejection would end the
+ * process. Nothing is hidden, because the request that follows ASKING then fails too.
+ */
+function ignoreFailedAsking(node: { asking(): Promise<unknown> }): void {
+  const asking = node.asking.bind(node)
+  node.asking = () => asking().catch(() => undefined)
 }
 
 async function overNodeRedis(

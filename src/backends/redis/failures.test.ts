@@ -24,6 +24,11 @@ it.each([
   expect(failureOf(error, 'mandate')).toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind })
 })
 
+it.each(['asking', 'cluster|slots'])('advises all rights of a cluster if %s is refused', (command) => {
+  const refusal = new Error(`NOPERM this user has no permissions to run the '${command}' command`)
+  expect(String(failureOf(refusal, 'mandate'))).toContain('+cluster|slots +cluster|info +asking')
+})
+
 it.each(['write EPIPE', 'the connection was closed'])('names the likely causes of "%s"', (text) => {
   expect(String(failureOf(new Error(text), 'mandate'))).toContain("'maxclients', in protected mode")
   expect(lastingCause(failureOf(new Error(text), 'mandate'))).toBeUndefined()

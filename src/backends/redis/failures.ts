@@ -59,7 +59,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
     )
   if (isRedisError(message, 'no-permission')) {
     const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +evalsha +publish +subscribe +time +info +select +ping`
-    const ofCluster = /cluster/i.test(message) ? ' +cluster|slots +cluster|info' : ''
+    const ofCluster = /cluster|asking/i.test(message) ? ' +cluster|slots +cluster|info +asking' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
       ? '. If this is a sentinel, see "Permissions" in docs/backends/redis.md'
       : ''
