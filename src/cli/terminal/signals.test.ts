@@ -86,18 +86,16 @@ test('a second signal without a running command skips the graceful shutdown', as
   const now = vi.spyOn(performance, 'now')
   const inbox = new SignalInbox()
   inbox.attach(listener)
-  let hurried = false
-  void inbox.hurried.then(() => (hurried = true))
   now.mockReturnValue(1000)
   send('SIGTERM')
   now.mockReturnValue(2000)
   send('SIGTERM')
   await Promise.resolve()
   // While a command runs, it is killed sooner, and the election is still released.
-  expect([told, hurried]).toEqual([['stop SIGTERM', 'hurry'], false])
+  expect([told, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], false])
   hasCommand = false
   now.mockReturnValue(3000)
   send('SIGTERM')
   await Promise.resolve()
-  expect([told, hurried]).toEqual([['stop SIGTERM', 'hurry'], true])
+  expect([told, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], true])
 })

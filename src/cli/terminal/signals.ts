@@ -24,18 +24,15 @@ const passedOn = ['SIGUSR1', 'SIGUSR2', 'SIGWINCH', 'SIGCONT'] as const
 export class SignalInbox {
   #listener: SignalListener | undefined
   readonly #early: NodeJS.Signals[] = []
-  /**
-   * Resolves on a second TERM or INT while no command is running, after which `run` exits without waiting for anything.
-   */
-  readonly hurried: Promise<void>
-  #hurry: () => void = () => undefined
+  readonly #hurry = new AbortController()
+  /** Aborts on a second TERM or INT while no command is running, after which `run` exits without waiting for anything. */
+  readonly hurried: AbortSignal = this.#hurry.signal
   /** Resolves at a signal that stops `run`, if it arrives before a listener is attached. */
   readonly stoppedEarly: Promise<NodeJS.Signals>
   #stopEarly: (signal: NodeJS.Signals) => void = () => undefined
   #stoppedBy: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined
 
   constructor() {
-    this.hurried = new Promise((resolve) => (this.#hurry = resolve))
     this.stoppedEarly = new Promise((resolve) => (this.#stopEarly = resolve))
     for (const signal of withoutIgnored([...stopping, ...endsWaiting, ...passedOn]))
       process.on(signal, () => this.#receive(signal))
@@ -78,7 +75,7 @@ export class SignalInbox {
       (signal !== this.#stoppedBy.signal || atMs - this.#stoppedBy.atMs > REPEATED_WITHIN_MS)
     ) {
       if (listener.hasCommand()) listener.hurry()
-      else this.#hurry()
+      else this.#hurry.abort()
     }
   }
 }

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { newFailures } from '../../../runtime/session/failures.ts'
 import type { HealthWatch } from '../../../election/health.ts'
+import { linkSignals } from '../../../waiting/abort.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
 import { isMandateError, messageOf } from '../../../errors.ts'
 import type { CampaignOptions, Election } from '../../../index.ts'
@@ -44,13 +45,15 @@ export async function untilElected(
   const limit = waitMs === undefined ? undefined : setTimeout(() => late.abort(), waitMs)
   quorum.start()
   const unwatch = reportLeader(candidacy)
+  const either = linkSignals([stop, late.signal])
   try {
-    return await whileHealthy(candidacy, AbortSignal.any([stop, late.signal]))
+    return await whileHealthy(candidacy, either.signal)
   } catch (error) {
     if (stop.aborted) return 'stopped'
     if (late.signal.aborted) return 'not-elected'
     throw error
   } finally {
+    either.unlink()
     clearTimeout(limit)
     unwatch()
     quorum.stop()
@@ -87,11 +90,13 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
     await health.untilHealthy(stop)
     const unhealthy = new AbortController()
     const unwatch = health.onceUnhealthy(() => unhealthy.abort())
+    const either = linkSignals([stop, unhealthy.signal])
     try {
-      return await whenReachable(candidacy, AbortSignal.any([stop, unhealthy.signal]))
+      return await whenReachable(candidacy, either.signal)
     } catch (error) {
       if (stop.aborted || !unhealthy.signal.aborted) throw error
     } finally {
+      either.unlink()
       unwatch()
     }
   }

@@ -1,3 +1,4 @@
+import { getEventListeners } from 'node:events'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import type { LossReason } from '../../../contract/backend.ts'
 import { testCluster } from '../../../testing/test-cluster.ts'
@@ -5,9 +6,11 @@ import { remainingUntil } from './warden-protocol.ts'
 import type { FromWarden, ToWarden } from './warden-protocol.ts'
 import type { WardenEvents } from './warden-link.ts'
 import { CommandRun } from './command-run.ts'
+import type { HeldLeadership } from './command-run.ts'
 
 const leaseMs = 60_000
 const marginMs = 200
+const neverLost = { signal: new AbortController().signal, lost: new Promise<LossReason>(() => undefined) }
 
 /** Blocks the event loop, like a process that gets no CPU time. */
 function stall(ms: number): void {
@@ -44,7 +47,7 @@ test('a pause while the lease is being read moves the kill earlier, never later'
     return left
   }
   const run = new CommandRun({
-    leadership: { token: 1n, remainingMs, lost: new Promise(() => undefined), resign, transfer },
+    leadership: { token: 1n, remainingMs, ...neverLost, resign, transfer },
     warden,
     command: { file: 'true', args: [], env: {} },
     exclusivity: 'time',
@@ -83,7 +86,7 @@ test.each([
       leadership: {
         token: 1n,
         remainingMs: () => leftMs,
-        lost: new Promise(() => undefined),
+        ...neverLost,
         resign,
         transfer,
       },
@@ -148,7 +151,7 @@ test.each([
 test('keeps the exit code if `run` is asked to stop while the command stops for a loss', async () => {
   const warden = new Warden()
   const run = new CommandRun({
-    leadership: { remainingMs: () => leaseMs, lost: new Promise(() => undefined), resign, transfer },
+    leadership: { remainingMs: () => leaseMs, ...neverLost, resign, transfer },
     command: { file: 'true', args: [], env: {} },
     warden,
     exclusivity: 'time',
@@ -176,7 +179,7 @@ describe('a planned stop', () => {
     const warden = new Warden()
     const lease = { leftMs: leaseMs }
     const run = new CommandRun({
-      leadership: { remainingMs: () => lease.leftMs, lost: new Promise(() => undefined), resign, transfer },
+      leadership: { remainingMs: () => lease.leftMs, ...neverLost, resign, transfer },
       command: { file: 'true', args: [], env: {} },
       warden,
       exclusivity: 'time',
@@ -232,11 +235,34 @@ describe('a planned stop', () => {
 const resign = (): Promise<unknown> => Promise.resolve()
 const transfer = (): Promise<'done'> => Promise.resolve('done')
 
+test('a command that has ended leaves nothing on its leadership', async () => {
+  const { signal } = new AbortController()
+  const lost = new Promise<LossReason>(() => undefined)
+  const then = vi.spyOn(lost, 'then')
+  const warden = new Warden()
+  const ended = new CommandRun({
+    leadership: { remainingMs: () => leaseMs, signal, lost, resign, transfer },
+    warden,
+    command: { file: 'true', args: [], env: {} },
+    exclusivity: 'time',
+    leaseMs,
+    graceMs: 1000,
+    marginMs,
+    killSignal: 'SIGTERM',
+    log: { event: () => undefined, lost: () => undefined },
+  }).run()
+  warden.tell({ type: 'started', pid: 1 })
+  warden.tell({ type: 'gone' })
+  await ended
+  expect(then).not.toHaveBeenCalled()
+  expect(getEventListeners(signal, 'abort')).toEqual([])
+})
+
 describe('the supervisor does not wait for a grace period', () => {
-  function running(lost: Promise<LossReason>): Warden {
+  function running({ signal, lost }: Pick<HeldLeadership, 'signal' | 'lost'>): Warden {
     const warden = new Warden()
     const ended = new CommandRun({
-      leadership: { token: 1n, remainingMs: () => leaseMs, lost, resign, transfer },
+      leadership: { token: 1n, remainingMs: () => leaseMs, signal, lost, resign, transfer },
       warden,
       command: { file: 'true', args: [], env: {} },
       exclusivity: 'time',
@@ -255,7 +281,7 @@ describe('the supervisor does not wait for a grace period', () => {
     "after the loss '%s', since a successor may already lead",
     async (reason) => {
       const lost = Promise.resolve(reason)
-      const warden = running(lost)
+      const warden = running({ signal: AbortSignal.abort(), lost })
       await lost
       const { deadline } = warden.heard.findLast((message) => 'deadline' in message)!
       expect(remainingUntil(deadline)).toBeLessThanOrEqual(0)
@@ -263,7 +289,7 @@ describe('the supervisor does not wait for a grace period', () => {
   )
 
   test('before it kills a warden that has been silent for a lease', async () => {
-    const warden = running(new Promise(() => undefined))
+    const warden = running(neverLost)
     warden.silentMs = () => leaseMs + 1
     warden.kill = vi.fn<() => undefined>()
     await expect.poll(() => warden.kill).toHaveBeenCalled()

@@ -12,6 +12,7 @@ import { setTimeout as delay } from 'node:timers/promises'
 import type { AdvisoryRank } from '../../../contract/advisory-rank.ts'
 import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
 import { formatDuration } from '../../../input/duration.ts'
+import { onAbort } from '../../../waiting/abort.ts'
 import { leftoversNotice, unkillableWarning } from './command-warnings.ts'
 import { startFailure } from './start-failure.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
@@ -28,6 +29,7 @@ export interface HeldLeadership {
   readonly tokenScope?: string
   readonly rank?: AdvisoryRank
   remainingMs(): number
+  readonly signal: AbortSignal
   readonly lost: Promise<LossReason>
   // The next three members are internal, so the public `Leadership` type lacks them. See `HeldLeadershipBase`.
   readonly reason?: LossReason | undefined
@@ -103,15 +105,18 @@ export class CommandRun {
       message: (message) => this.#receive(message),
       lost: (reason) => this.#end({ is: 'warden-lost', reason }),
     })
+    let unlisten: (() => void) | undefined
     if (this.#renew() <= this.#stepDownMs && !(await this.#isRenewedSoon())) {
       if (this.#stopping?.for === 'shutdown') this.#end({ is: 'stopped' })
       else this.#loseUnstarted(TOO_LITTLE_LEFT)
     } else if (this.#state === 'starting') {
       warden.send({ type: 'start', command, deadline: this.#kill.at(readClocks()) })
       this.#scheduleRenewal()
-      void leadership.lost.then((reason) => this.#lost(reason))
+      // A callback on `lost` cannot be removed, so it would keep every ended command until the leadership ends.
+      unlisten = onAbort(leadership.signal, () => void leadership.lost.then((reason) => this.#lost(reason)))
     }
     const end = await ended
+    unlisten?.()
     clearTimeout(this.#renewal)
     clearTimeout(this.#strays?.timer)
     warden.detach()

@@ -35,6 +35,7 @@ import { Supervisor, type Delay } from './supervisor.ts'
 import { checkTimes, refusalOfGrant } from './times.ts'
 import { recordUnstarted } from './unstarted.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
+import { orAborted } from '../../../waiting/abort.ts'
 
 const advisoryWarning =
   'quorum=false: while the network is split, each part runs the command, so that two may run at the same time. There is no fencing ' +
@@ -200,7 +201,7 @@ async function start(
     quorum.stop()
     const limit = new Promise<void>((resolve) => setTimeout(resolve, closingMs(description)))
     const closed = Promise.all([backend.close(), answers?.close()])
-    await Promise.race([closed, limit, inbox.hurried])
+    await orAborted(Promise.race([closed, limit]), inbox.hurried)
   }
 }
 

@@ -9,6 +9,7 @@ import type { HealthWatch } from '../../../election/health.ts'
 import type { Election } from '../../../index.ts'
 import { machineDrain } from '../../../system/drain-folder.ts'
 import { formatDuration } from '../../../input/duration.ts'
+import { linkSignals, orAborted } from '../../../waiting/abort.ts'
 import { exitCode, exitCodeOfSignal } from '../../terminal/exit-codes.ts'
 import type { QuorumWatch } from '../../diagnosis/quorum-watch.ts'
 import { pauseUnless, tryOnce, untilElected } from './candidacy.ts'
@@ -253,10 +254,11 @@ export class Supervisor {
       this.#parts.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
       if (pause.hasJustPeaked && end.exitCode !== 0)
         this.#parts.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
-      const interrupted = AbortSignal.any([this.#stop.signal, this.#handover.signal])
-      const reason = await Promise.race([leadership.lost, pauseUnless(interrupted, pauseMs)])
+      const interrupted = linkSignals([this.#stop.signal, this.#handover.signal, leadership.signal])
+      await pauseUnless(interrupted.signal, pauseMs)
+      interrupted.unlink()
       if (this.#stop.signal.aborted) return { is: 'stopped' }
-      if (reason !== undefined) return this.#lost(leadership, reason)
+      if (leadership.signal.aborted) return this.#lost(leadership, await leadership.lost)
     }
   }
 
@@ -345,13 +347,9 @@ export class Supervisor {
   }
 
   /** Resolves with undefined if the promise rejects, the limit passes, or the user sends a second stop signal. */
-  async #within<T>(limitMs: number, promise: Promise<T>): Promise<T | undefined> {
+  #within<T>(limitMs: number, promise: Promise<T>): Promise<T | undefined> {
     const { hurried } = this.#parts.inbox
-    return Promise.race([
-      promise.catch(() => undefined),
-      sleep(limitMs, undefined),
-      hurried.then(() => undefined),
-    ])
+    return orAborted(Promise.race([promise.catch(() => undefined), sleep(limitMs, undefined)]), hurried)
   }
 }
 
