@@ -1,8 +1,9 @@
 /**
  * Tests the requests that the Consul guard sends. `test/servers/consul/guard.long.test.ts` tests Consul's responses.
  */
+import { getEventListeners } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { consulGuard } from './consul-guard.ts'
 import { encodeLockValue } from '../clients/consul/lock-value.ts'
 
@@ -158,4 +159,17 @@ it("cancels the datacenter lookup when the write's signal aborts", async () => {
   }
   const fence = { token: 1n, scope: 'consul:dc1', election: 'billing' }
   await expect(consulGuard({ fetch: abort }).write(fence, [], stop)).rejects.toThrow('too late')
+})
+
+it('leaves nothing on a signal that many writes share', async () => {
+  const { signal } = new AbortController()
+  const [combine, warn] = [vi.spyOn(AbortSignal, 'any'), vi.spyOn(process, 'emitWarning')]
+  onTestFinished(() => void vi.restoreAllMocks())
+  const { guard } = guardWith()
+  const fence = { token: 9_007_199_254_740_993n, scope: 'consul:dc1', election: 'billing' }
+  await Promise.all(Array.from({ length: 30 }, () => guard.write(fence, [], { signal })))
+  expect(getEventListeners(signal, 'abort')).toEqual([])
+  // Node.js 20 keeps an entry on the signal for each of these calls.
+  expect(combine).not.toHaveBeenCalled()
+  expect(warn).not.toHaveBeenCalled()
 })

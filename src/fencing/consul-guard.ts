@@ -14,6 +14,8 @@ import { consulToken, isConsulToken } from '../clients/consul/token.ts'
 import { SCOPE_MARK, tokenScope } from '../clients/token-scope.ts'
 import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import { atMost } from './at-most.ts'
+import { linkSignals } from '../waiting/abort.ts'
+import { allowManyListeners } from '../waiting/call-signal.ts'
 import { timeLimit } from '../waiting/within.ts'
 import {
   checkFence,
@@ -167,13 +169,14 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
     namespace,
     async send({ method, path, query, body = null, timeoutMs, signal }) {
       const limit = timeLimit(timeoutMs)
+      const either = linkSignals([signal && allowManyListeners(signal), limit])
       const parameters = new URLSearchParams(query).toString()
       try {
         const answer = await send(`${url}${path}?${parameters}`, {
           method,
           body,
           ...(token === undefined ? {} : { headers: { 'X-Consul-Token': token } }),
-          signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
+          signal: either.signal,
         })
         const index = bigintOf(answer.headers.get('x-consul-index'))
         return { status: answer.status, index, text: await answer.text() }
@@ -186,6 +189,8 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
         const message = `Consul at ${url} does not answer: ${reason}`
         const details = { tried: [{ target: url, reason }] }
         throw new MandateError('BACKEND_UNAVAILABLE', message, details, { cause })
+      } finally {
+        either.unlink()
       }
     },
     pause: (ms, signal) => setTimeout(ms, undefined, signal && { signal }),

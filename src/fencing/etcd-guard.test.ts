@@ -1,4 +1,5 @@
 /** Tests which requests the etcd guard sends. `test/servers/etcd/fencing.long.test.ts` tests etcd's responses. */
+import { getEventListeners } from 'node:events'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { etcdGuard } from './etcd-guard.ts'
 
@@ -169,4 +170,16 @@ it('warns once of an unknown field in a write', async () => {
   expect(warn.mock.calls.map(([text]) => text)).toEqual([
     expect.stringContaining('ignores prefix in a write'),
   ])
+})
+
+it('leaves nothing on a signal that many writes share', async () => {
+  const { signal } = new AbortController()
+  const [combine, warn] = [vi.spyOn(AbortSignal, 'any'), vi.spyOn(process, 'emitWarning')]
+  onTestFinished(() => void vi.restoreAllMocks())
+  const { guard } = guardWith(() => Response.json({ succeeded: true }))
+  await Promise.all(Array.from({ length: 30 }, () => guard.write(fence, [], { signal })))
+  expect(getEventListeners(signal, 'abort')).toEqual([])
+  // Node.js 20 keeps an entry on the signal for each of these calls.
+  expect(combine).not.toHaveBeenCalled()
+  expect(warn).not.toHaveBeenCalled()
 })

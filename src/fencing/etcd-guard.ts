@@ -10,6 +10,8 @@ import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import { atMost, type InTurn } from './at-most.ts'
+import { linkSignals } from '../waiting/abort.ts'
+import { allowManyListeners } from '../waiting/call-signal.ts'
 import { timeLimit } from '../waiting/within.ts'
 import { excerpt } from '../input/control-characters.ts'
 import {
@@ -268,18 +270,22 @@ class Gateway {
     authorization?: string,
     signal?: AbortSignal,
   ): Promise<{ readonly reply: Reply } | { readonly status: number; readonly said: string }> {
-    const limit = timeLimit(ATTEMPT_MS)
-    const answer = await this.#fetch(url, {
-      method: 'POST',
-      body: JSON.stringify(body),
-      headers: { 'content-type': 'application/json', ...(authorization && { authorization }) },
-      signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
-    })
-    if (answer.ok) return { reply: (await answer.json()) as Reply }
-    const text = await answer.text()
-    // The gateway wraps etcd's error text in JSON.
-    const said = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
-    return { status: answer.status, said: excerpt(said, 200) }
+    const either = linkSignals([signal && allowManyListeners(signal), timeLimit(ATTEMPT_MS)])
+    try {
+      const answer = await this.#fetch(url, {
+        method: 'POST',
+        body: JSON.stringify(body),
+        headers: { 'content-type': 'application/json', ...(authorization && { authorization }) },
+        signal: either.signal,
+      })
+      if (answer.ok) return { reply: (await answer.json()) as Reply }
+      const text = await answer.text()
+      // The gateway wraps etcd's error text in JSON.
+      const said = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
+      return { status: answer.status, said: excerpt(said, 200) }
+    } finally {
+      either.unlink()
+    }
   }
 }
 

@@ -9,6 +9,7 @@ import { messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { between } from '../../seams/random.ts'
 import type { BackendEnv } from '../../contract/backend.ts'
+import { linkSignals } from '../../waiting/abort.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { answerWithin, requestWithin } from '../../waiting/within.ts'
 import type { ApiClient } from './api-client.ts'
@@ -174,8 +175,9 @@ export class PodLabel {
         const givesUp = this.#isClosing || (!this.#mayHaveSet && againMs > LEFT_OVER_MAX_MS)
         if (status === 403 && wanted === null && givesUp) break
         this.#wake = new AbortController()
-        const either = AbortSignal.any([this.#wake.signal, signal])
-        await pauseAtMost(env.clock, between(env.random, againMs / 2, againMs), either)
+        const either = linkSignals([this.#wake.signal, signal])
+        await pauseAtMost(env.clock, between(env.random, againMs / 2, againMs), either.signal)
+        either.unlink()
         againMs = Math.min(AGAIN_MAX_MS, againMs * 2)
       }
     }
