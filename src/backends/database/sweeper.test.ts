@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import type { ModelProcess } from '../../../test/support/database/model-process.ts'
+import type { Adapter, ModelProcess } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { BATCH_MAX } from './election-table.ts'
 import { isStandby, memoName, TOKEN_FLOOR } from './row-names.ts'
+
+const LONG_LEASE_MS = 60_000
 
 function sweptScene() {
   const stage = scene()
@@ -41,15 +44,57 @@ describe('a sweep', () => {
   })
 
   it('of a short-lived process reads one page, and its next one continues there', async () => {
-    const { clock, server, start, plant, visit } = sweptScene()
+    const { server, start, plant, visit } = sweptScene()
     for (let index = 0; index < 300; index++) plant(memoName(`job-${index}`), 0n, 'kept')
     plant('old', 1n)
     const a = start('a')
     await visit(a)
     expect(server.rows.has('old')).toBe(true)
-    await clock.advanceAsync(2 * LEASE_MS)
     await visit(a)
     expect(server.rows.has('old')).toBe(false)
+  })
+
+  describe('by short sessions', () => {
+    function tableOf(pages: number, adapt?: Adapter) {
+      const { clock, start, plant } = sweptScene()
+      for (let index = 0; index < (pages - 0.5) * BATCH_MAX; index++)
+        plant(memoName(`job-${index}`), 0n, 'kept')
+      const a = start('a', LONG_LEASE_MS, adapt)
+      /** Counts the sweep's requests during so many sessions. */
+      const requestsOf = async (sessions: number) => {
+        a.requests.length = 0
+        for (let index = 0; index < sessions; index++) {
+          const visit = a.backend.share({ candidateId: 'a' }, {}).then((share) => share.leave({}))
+          await clock.advanceAsync(100)
+          await visit
+        }
+        const count = (name: string): number => a.requests.filter((each) => each === name).length
+        return { purges: count('purge'), pages: count('list') }
+      }
+      return { clock, requestsOf }
+    }
+
+    it('reads one page at each close, and at most 40 in two leases', async () => {
+      const { clock, requestsOf } = tableOf(45)
+      expect(await requestsOf(3)).toEqual({ purges: 1, pages: 3 })
+      expect(await requestsOf(50)).toEqual({ purges: 0, pages: 37 })
+      await clock.advanceAsync(2 * LONG_LEASE_MS)
+      expect(await requestsOf(10)).toEqual({ purges: 1, pages: 5 })
+    })
+
+    it('uses up its turn when it has finished', async () => {
+      expect(await tableOf(3).requestsOf(10)).toEqual({ purges: 1, pages: 3 })
+    })
+
+    it('uses up its turn when it fails', async () => {
+      let attempts = 0
+      const { requestsOf } = tableOf(5, (table) => ({
+        list: (...request) =>
+          ++attempts === 2 ? Promise.reject(new Error('refused')) : table.list(...request),
+      }))
+      await requestsOf(10)
+      expect(attempts).toBe(2)
+    })
   })
 
   it('keeps the row of a standby, however long it has been waiting', async () => {

@@ -10,6 +10,7 @@ export const KEPT_LEASES = 10
  */
 const BUSY_LEASES = 2
 const IDLE_LEASES = 60
+/** The pages that one turn may read. */
 const PAGES_MAX = 40
 
 /** Deletes dead sessions, and elections that nobody has held for ten leases. All drivers of a backend share one. */
@@ -17,6 +18,8 @@ export class Sweeper {
   #sweptAtMs = -Infinity
   #releasedAtMs = -Infinity
   #cursor: string | undefined
+  /** What an unfinished sweep has left of its turn. It is 0 while a sweep runs, so that no page is read twice. */
+  #pagesLeft = 0
   /** Some sessions look dead, but have not been watched for long enough. */
   #isWatching = false
 
@@ -24,7 +27,7 @@ export class Sweeper {
     this.#releasedAtMs = nowMs
   }
 
-  /** Never rejects, because the next sweep does the rest. */
+  /** Begins a turn or continues the current one. Never rejects, because the next turn does the rest. */
   async sweepIfDue(host: DatabaseHost, pages = PAGES_MAX): Promise<void> {
     const { leaseMs } = host.timing
     const nowMs = host.env.clock.monotonicMs()
@@ -32,20 +35,29 @@ export class Sweeper {
       this.#isWatching ||
       this.#cursor !== undefined ||
       this.#sweptAtMs < this.#releasedAtMs + (KEPT_LEASES + 1) * leaseMs
-    if (nowMs - this.#sweptAtMs < (isBusy ? BUSY_LEASES : IDLE_LEASES) * leaseMs) return
-    this.#sweptAtMs = nowMs
-    await this.#sweep(host, pages).catch(() => undefined)
+    const isDue = nowMs - this.#sweptAtMs >= (isBusy ? BUSY_LEASES : IDLE_LEASES) * leaseMs
+    if (isDue) this.#sweptAtMs = nowMs
+    const [turn, allowed] = [this.#sweptAtMs, isDue ? PAGES_MAX : this.#pagesLeft]
+    if (allowed === 0) return
+    this.#pagesLeft = 0
+    try {
+      if (isDue) await this.#sweepSessions(host)
+      await this.#sweepElections(host, Math.min(pages, allowed))
+    } catch {
+      return
+    }
+    if (this.#cursor !== undefined && turn === this.#sweptAtMs) this.#pagesLeft = Math.max(0, allowed - pages)
   }
 
-  async #sweep(host: DatabaseHost, pages: number): Promise<void> {
-    const { queue, table, history, timing } = host
-    const keptMs = KEPT_LEASES * timing.leaseMs
-    const beforeUs = (): number => history.serverClock.earliestUs(keptMs) - keptMs * 1000
-    const expired = await queue.run((call) => table.purge(beforeUs(), call))
+  async #sweepSessions(host: DatabaseHost): Promise<void> {
+    const expired = await host.queue.run((call) => host.table.purge(keptSinceUs(host), call))
     this.#isWatching = !(await evictAll(host, expired ?? []))
+  }
+
+  async #sweepElections(host: DatabaseHost, pages: number): Promise<void> {
     for (let page = 0; page < pages; page++) {
       // A token is the time of the last win or release.
-      const vacantBelow = BigInt(Math.floor(beforeUs()))
+      const vacantBelow = BigInt(Math.floor(keptSinceUs(host)))
       const { rows, next } = await host.page({ vacantBelow, cursor: this.#cursor })
       const idle = rows.filter(
         ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
@@ -55,6 +67,12 @@ export class Sweeper {
       if (next === undefined) return
     }
   }
+}
+
+/** Rows from before this time of the server's clock may be deleted. */
+function keptSinceUs({ history, timing }: DatabaseHost): number {
+  const keptMs = KEPT_LEASES * timing.leaseMs
+  return history.serverClock.earliestUs(keptMs) - keptMs * 1000
 }
 
 /** False if some of the sessions may still be alive. */
