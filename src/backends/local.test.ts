@@ -349,6 +349,24 @@ onLinux('local on Linux', () => {
     expect(() => new Folder('/proc/billing').prepare()).toThrow(/choose another one/)
   })
 
+  it.each(['remove', 'renewedAtMs'] as const)('touches no file of a past election in %s()', (method) => {
+    const own = new Folder(folder)
+    own.prepare()
+    const at = vi.spyOn(own, 'at')
+    const pathsUsed = (): number => {
+      at.mockClear()
+      own[method]('session')
+      return at.mock.calls.length
+    }
+    const atFirst = pathsUsed()
+    for (let order = 0; order < 20; order++)
+      for (const ending of ['json', 'memo'])
+        writeFileSync(own.at(`${placeOf('elections', `order.${order}`)}.${ending}`), '')
+    expect(pathsUsed()).toBe(atFirst)
+    mkdirSync(own.at(placeOf('elections', 'still.led')))
+    expect(pathsUsed()).toBe(atFirst + 1)
+  })
+
   it('names the missing permission', () => {
     chmodSync(folder, 0o555)
     const isRoot = process.geteuid?.() === 0

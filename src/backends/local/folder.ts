@@ -134,6 +134,13 @@ export class Folder {
     return names
   }
 
+  /** Lists the places, without the records and memos that every past election has left. Only their names have a dot. */
+  #places(part: 'candidates' | 'elections'): readonly string[] {
+    return this.list(part)
+      .filter((name) => !name.includes('.'))
+      .map((name) => join(part, name))
+  }
+
   /** Lists our sessions, ignoring any files that the application keeps in its own `sessions` folder. */
   sessions(): readonly string[] {
     return this.list('sessions').filter(
@@ -153,7 +160,7 @@ export class Folder {
   renewedAtMs(session: string): number {
     const own = ['socket', 'guard'].map((name) => this.at('sessions', session, name))
     try {
-      const held = this.list('elections').map((name) => this.at('elections', name, session))
+      const held = this.#places('elections').map((place) => this.at(place, session))
       let newest = 0
       for (const file of [...own, ...held])
         unless(['ENOENT', 'ENOTDIR'], () => (newest = Math.max(newest, fs.statSync(file).mtimeMs)))
@@ -175,8 +182,8 @@ export class Folder {
 
   /** Removes all files of a session that is dead or ending. */
   remove(session: string): void {
-    for (const part of ['elections', 'candidates'])
-      for (const name of this.list(part)) this.leave(join(part, name), session)
+    for (const place of [...this.#places('elections'), ...this.#places('candidates')])
+      this.leave(place, session)
     fs.rmSync(this.at('sessions', session), { recursive: true, force: true })
     resetLastStat(this.path)
   }
