@@ -72,13 +72,14 @@ test('the page shows each peer with its role, its term and its lag', () => {
     reachable: true,
     problem: null,
   })
-  const peers = [peerOf('n1', 'leader', '9'), peerOf('n2', 'follower', '7')]
+  const peers = [peerOf('n1', 'leader', '9'), peerOf('n2', 'follower', '7'), peerOf('n3', 'follower', '8')]
   const quorum = { size: 2, reachable: 2, ok: true }
   const cluster = { id: 'c', leader: 'n1', term: '3', quorum, peers, missing: [], rivals: [] }
   const { body } = dashboardPage('peer', { ...nothing, cluster }, healthy, null)
   expect(body).toContain('<td data-column="Role">keeps the log</td><td data-column="Term">3</td>')
   expect(body).toContain('<td data-column="Role">follower</td><td data-column="Term">3</td>')
   expect(body).toContain('<td data-column="Lag">2 entries</td><td data-column="Disk">1.3 ms</td>')
+  expect(body).toContain('<td data-column="Lag">1 entry</td>')
 })
 
 test('names, metadata and reasons of users stay text', () => {

@@ -83,12 +83,13 @@ export function electionTable(overview: Overview): Markup {
 
 export function peerTable(peers: readonly PeerReport[]): Markup {
   const last = Math.max(...peers.map(({ appliedIndex }) => Number(appliedIndex ?? 0)))
+  const entries = (count: number): string => `${count} ${count === 1 ? 'entry' : 'entries'}`
   return table('Peers', peers, {
     Peer: ({ id }) => label(id),
     Address: ({ address }) => label(address),
     Role: ({ role, reachable }) => (reachable ? roleText(role) : badge('bad', 'silent')),
     Term: ({ term }) => term ?? '',
-    Lag: ({ appliedIndex }) => (appliedIndex === null ? '' : `${last - Number(appliedIndex)} entries`),
+    Lag: ({ appliedIndex }) => (appliedIndex === null ? '' : entries(last - Number(appliedIndex))),
     Disk: ({ lastWriteMs: ms }) => (ms === null ? '' : `${ms.toFixed(ms < 10 ? 1 : 0)} ms`),
     Details: ({ problem }) => user(problem ?? ''),
   })
