@@ -68,7 +68,7 @@ export function Guide({ player, chapter, onLeave }: GuideProps) {
 export function StoryList({ current }: { readonly current: string | undefined }) {
   return (
     <nav aria-label="Stories">
-      <h2>Ten short stories</h2>
+      <h2>Short stories</h2>
       <ol>
         {stories.map(({ id, title }) => (
           <li key={id}>

@@ -53,6 +53,12 @@ export function LaneView({ lane, player, tool }: LaneProps) {
               onMessage: (message) => loseMessage(player, run, message),
             })}
       />
+      {run.engine === 'raft' && player.lanes.length === 1 && (
+        <p class="roles">
+          Raft’s own leader only <b>keeps the log</b>. That log says who is your <b>leader</b>, which can be
+          any peer.
+        </p>
+      )}
       <TimeLine
         peers={peers.map(({ id }) => id)}
         spans={history.spans

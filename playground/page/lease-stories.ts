@@ -1,7 +1,21 @@
 /** Stories about leases, clocks and tokens. */
 import { createScenario } from '../run/scenario.ts'
 import type { Story } from '../run/story.ts'
-import { apart, ask, awake, isCut, isLed, isWhole, lives, of, split, tell } from './story-parts.ts'
+import {
+  apart,
+  ask,
+  awake,
+  crash,
+  hasRole,
+  isCut,
+  isLed,
+  isWhole,
+  lives,
+  of,
+  slow,
+  split,
+  tell,
+} from './story-parts.ts'
 
 export const pausedLeader: Story = {
   id: 'paused-leader',
@@ -60,6 +74,40 @@ export const timeOrToken: Story = {
     ),
     tell('In time mode the old leader stops by itself, at the end of its lease.', isLed),
     tell('Only then comes the next one. That took longer, and there were never two.', isWhole),
+  ],
+}
+
+export const rivalProposers: Story = {
+  id: 'paxos',
+  title: 'Two proposers in PaxosLease',
+  scenario: () => createScenario({ engines: ['paxos'], peers: 5, actions: [slow, crash(3000, '@holder')] }),
+  fromMs: 2800,
+  steps: [
+    tell('PaxosLease needs no log. Five peers support one leader, which is about to die.', lives('dead', 1)),
+    tell(
+      'The others keep their word until its lease is over.',
+      of((run) => run.peers()[0]?.role === 'proposes'),
+    ),
+    tell(
+      'p1 proposes first. It picks ballot 5, and asks the others to promise that they will refuse lower ones.',
+      of((run) => hasRole(run, 'proposes') === 2 && run.peers()[2]?.round === 'ballot 6'),
+    ),
+    tell(
+      'p3 proposes too, with ballot 6. A majority promises ballot 5 to p1, and then ballot 6 to p3.',
+      of((run) => run.peers().filter(({ round }) => round === 'ballot 6').length === 3),
+    ),
+    ask(
+      'p1 was first, and now asks to be accepted. Who wins?',
+      ['p1', 'p3', 'Both'],
+      1,
+      'The others have promised ballot 6 in the meantime, so they refuse p1. A promise is not yet a lease.',
+      of((run) => hasRole(run, 'supports p3') > 0),
+    ),
+    tell('p1 gives up. No higher ballot has come in between, so a majority accepts p3.', isLed),
+    tell(
+      'p3 leads. Two majorities always share a peer, so the two proposers could not both have won.',
+      of((run) => hasRole(run, 'supports p3') === 4),
+    ),
   ],
 }
 

@@ -1,7 +1,7 @@
-/** The ten stories. Their faults come at fixed times, their texts follow what the cores do then. */
+/** The stories. Their faults come at fixed times, their texts follow what the cores do then. */
 import { createScenario } from '../run/scenario.ts'
 import type { Story } from '../run/story.ts'
-import { drift, pausedLeader, timeOrToken } from './lease-stories.ts'
+import { drift, pausedLeader, rivalProposers, timeOrToken } from './lease-stories.ts'
 import {
   ask,
   awake,
@@ -182,6 +182,7 @@ export const stories: readonly Story[] = [
       ),
     ],
   },
+  rivalProposers,
   {
     id: 'bully',
     title: 'Bully and its two leaders',

@@ -64,7 +64,7 @@ function StillPeer({ peer, place: [x, y], count, lastIndex, deed, onPress }: Pee
         {id}
       </text>
       <text class="role" y={log === null ? 8 : 3}>
-        {life === 'running' ? peer.role : life}
+        {labelOf(peer)}
       </text>
       <text class="round" y={log === null ? 20 : 14}>
         {peer.round}
@@ -109,10 +109,18 @@ export function colourClass(colour: number | undefined): string {
   return colour === undefined ? '' : `colour-${colour % 5}`
 }
 
+/** The elected peer is labelled as the leader, even if it is a follower in Raft, or as `withLog` if it leads Raft too. */
+function labelOf({ life, role, lease }: PeerFacts, withLog = 'leader + log'): string {
+  if (life !== 'running') return life
+  if (lease?.isHeld !== true) return role
+  return role === 'keeps the log' ? withLog : 'leader'
+}
+
 /** For screen readers, so nothing that changes with each frame. */
-function describePeer({ id, life, role, round, log, lease, clockRate }: PeerFacts): string {
-  const parts = [life === 'running' ? role : life, round]
-  if (log !== null) parts.push(`${log.committed} entries committed`)
+function describePeer(peer: PeerFacts): string {
+  const { id, round, log, lease, clockRate } = peer
+  const parts = [labelOf(peer, 'leader that keeps the log'), round]
+  if (log !== null) parts.push(`${log.committed} ${log.committed === 1 ? 'entry' : 'entries'} committed`)
   if (lease !== null) {
     parts.push(
       lease.isHeld ? `leads with ${lease.token}` : `led with ${lease.token}, and its lease still runs`,

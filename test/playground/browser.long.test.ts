@@ -44,7 +44,12 @@ test('one click kills the leader, another one leads, and a click on the dead pee
   await setSpeed('0')
   await page.getByRole('button', { name: 'Kill the leader' }).click()
   await peers(/: dead/).waitFor()
-  await peers(/: (?!dead).*leads with/).waitFor()
+  expect(
+    await peers(/: (?!dead).*leads with/)
+      .locator('.role')
+      .textContent(),
+  ).toMatch(/^leader/)
+  await page.getByText('Raft’s own leader only keeps the log').waitFor()
   await peers(/: dead/).click()
   await peers(/: dead/).waitFor({ state: 'detached' })
   expect(problems).toEqual([])
