@@ -43,7 +43,7 @@ export async function runController(leadership) {
       queue.delete(name)
       // The write does not get the signal, so that it has its answer before the next leader starts.
       await reconcile(informer.get(name, namespace)).catch((error) => {
-        console.log(`will retry ${name}: ${error.code ?? error.message}`)
+        console.log(`will retry ${name}: ${summary(error)}`)
         setTimeout(enqueue, RETRY_MS, name)
       })
     }
@@ -78,7 +78,7 @@ function startInformer(onChange, signal) {
   // An informer ends at its first error. When it is started again, it resumes where it was.
   informer.on('error', (error) => {
     if (signal.aborted) return
-    console.log(`will watch again: ${error.code ?? error.message}`)
+    console.log(`will watch again: ${summary(error)}`)
     setTimeout(() => void start(), RETRY_MS)
   })
   void start()
@@ -97,4 +97,9 @@ function apiWithTimeout() {
   const baseServer = new ServerConfiguration(kubeconfig.getCurrentCluster().server, {})
   const authMethods = { default: kubeconfig }
   return new CoreV1Api(createConfiguration({ baseServer, authMethods, promiseMiddleware: [timeout] }))
+}
+
+/** The client's messages continue with the body and all headers of the answer. */
+function summary(error) {
+  return error.message.split('\n')[0]
 }
