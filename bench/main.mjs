@@ -10,13 +10,13 @@ import { attempt, progress } from './harness/section.mjs'
 
 /** Those with an expected duration are published. The others are studies, which run only by name. */
 const benchmarks = {
-  handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 300 },
+  handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 360 },
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections', seconds: 50 },
-  jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 300 },
+  jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
-  faults: { about: 'how long two processes claim to lead', seconds: 40 },
+  faults: { about: 'how long two processes claim to lead', seconds: 60 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },
   detection: { about: 'fixed and adaptive failure detection, simulated' },
   'bully-messages': { about: 'messages per failover of the bully, simulated' },

@@ -1,7 +1,7 @@
 // What the library costs on embedded Raft: an import, a call, an idle voter and a grant.
 import { execFileSync } from 'node:child_process'
-import { median, round, sleep } from '../harness/figures.mjs'
-import { duration, integer, table } from '../harness/page.mjs'
+import { median, sleep } from '../harness/figures.mjs'
+import { duration, integer, significant, table } from '../harness/page.mjs'
 import { busiestPercent, raftVoters, startWorker } from '../harness/processes.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { withServer } from '../servers/stores.mjs'
@@ -53,7 +53,7 @@ async function measureGrants(contenders) {
       `grants per second, ${concurrency} at a time`,
       contenders,
       ({ grants }) => grants(load),
-      integer,
+      significant,
     )
   }
 }
@@ -68,7 +68,7 @@ async function measureIdle(clusters, count) {
     const percents = []
     while (percents.length < size.rounds) percents.push(await busiestPercent(voters, size.idleMs))
     const lost = await ask('lost')
-    note(row, label, `${round(median(percents))} %${lost > 0 ? `, ${integer(lost)} lost` : ''}`)
+    note(row, label, `${significant(median(percents))} %${lost > 0 ? `, ${integer(lost)} lost` : ''}`)
   }
   await Promise.all(clusters.map(sample))
 }
@@ -82,7 +82,7 @@ await inTurns(
   '`isValid()`',
   clusters,
   ({ ask }) => ask('isValidNs'),
-  (ns) => `${integer(ns)} ns`,
+  (ns) => `${significant(ns)} ns`,
 )
 await attempt('grants', () =>
   section.stores.includes('etcd') ? withServer('etcd', besideEtcd, { members: 3 }) : measureGrants(clusters),

@@ -1,6 +1,5 @@
 // What many elections cost on a database, near and far.
-import { round } from '../harness/figures.mjs'
-import { duration, integer, table } from '../harness/page.mjs'
+import { duration, integer, significant, table } from '../harness/page.mjs'
 import { startWorker } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
@@ -31,7 +30,7 @@ async function measure(store, { ask }, { count, delayMs }) {
     'added latency': `${delayMs} ms`,
     'win all': duration(winMs),
     'release all': duration(releaseMs),
-    heap: `${round((full.bytes - empty.bytes) / 2 ** 20)} MiB`,
+    heap: `${significant((full.bytes - empty.bytes) / 2 ** 20)} MiB`,
     lost,
   }
 }

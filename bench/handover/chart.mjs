@@ -1,7 +1,7 @@
 // A bar chart of durations on a logarithmic scale, with one panel for each event.
 import { duration } from '../harness/page.mjs'
 
-const LABEL_WIDTH = 250
+const LABEL_WIDTH = 290
 const PANEL_WIDTH = 210
 const DECADE_WIDTH = 32
 const ROW_HEIGHT = 24

@@ -29,9 +29,13 @@ export class Contest {
     await this.#leaderSince(0)
   }
 
-  /** Signals the leader at a random moment within `spreadMs`, and resolves with the time until another one leads. */
+  /**
+   * Signals the leader at a random moment within `spreadMs`, or within the contender's polling interval if that is
+   * longer. Resolves with the time until another one leads.
+   */
   async trial(signal, spreadMs) {
-    await sleep(Math.max(0, this.#settledAt - now()) + Math.random() * spreadMs)
+    const { pollMs = 0 } = this.#contender
+    await sleep(Math.max(0, this.#settledAt - now()) + Math.random() * Math.max(spreadMs, pollMs))
     const [leader] = this.#candidates.toSorted((a, b) => (b.ledAt ?? 0) - (a.ledAt ?? 0))
     const since = now()
     leader.kill(signal)
@@ -46,15 +50,16 @@ export class Contest {
   }
 
   async #start(seat) {
-    const { store, command, startMs = 0 } = this.#contender
+    const { store, command, startMs } = this.#contender
     const candidate = new Candidate(
       command({ store, url: this.#url, name: this.#name, voter: this.#voters[seat] }),
     )
     this.#candidates[seat] = candidate
-    await until(() => candidate.isReady || candidate.hasExited, 'a candidate to start', PATIENCE_MS)
+    if (startMs === undefined)
+      await until(() => candidate.isReady || candidate.hasExited, 'a candidate to start', PATIENCE_MS)
+    else await sleep(startMs)
     candidate.throwIfExited()
-    this.#settledAt = now() + startMs + SETTLE_MS
-    await sleep(startMs)
+    this.#settledAt = now() + SETTLE_MS
   }
 
   #leaderSince(since, ended) {

@@ -7,39 +7,56 @@ import { chart } from './chart.mjs'
 import { contenders, events } from './contenders.mjs'
 import { Contest } from './contest.mjs'
 
-const section = openSection(
-  'handover',
-  ['postgres', 'mysql', 'redis', 'etcd', 'raft'],
-  ['consul', 'zookeeper', 'kubernetes'],
-)
-/** Trials repeat for a fixed time, so a slower machine takes fewer samples instead of longer. */
+const section = openSection('handover', Object.keys(contenders))
+/** Prompt handovers are repeated for a number of rounds, and waits for a lease for a time. */
 const size = section.quick
-  ? { promptMsPerCell: 0, leasedMs: 0, renewalMs: 0 }
-  : { promptMsPerCell: 10_000, leasedMs: 30_000, renewalMs: 3400 }
+  ? { rounds: 1, leasedMs: 0, renewalMs: 0 }
+  : { rounds: 11, leasedMs: 30_000, renewalMs: 3400 }
 /** Spreads the signals over the phases of those who poll or send heartbeats. */
 const JITTER_MS = 50
 
 const servers = new Map()
-const rows = section.stores
-  .flatMap((store) =>
-    contenders[store].map((contender) => ({ leaseMs: stores[store].leaseMs, ...contender, store })),
-  )
-  .map((contender) => ({ ...contender, samples: { stop: [], crash: [], kill: [] } }))
+const rows = []
 const nameOf = ({ store, label }) => `${stores[store].title}: ${label}`
+const leaseOf = ({ leaseMs }) => (leaseMs === undefined ? '-' : `${leaseMs / 1000} s`)
 const contestOf = (row) => new Contest(row, servers.get(row.store).url)
 
-/** These trials only wait, so all of them run at the same time. */
-async function measureLeased(row, event) {
-  const contest = contestOf(row)
-  const what = `${nameOf(row)}, ${events[event].title}`
-  await attempt(what, async () => {
-    await contest.open()
-    const endMs = now() + size.leasedMs
+async function addStore(store) {
+  servers.set(store, await stores[store].start())
+  for (const describe of contenders[store]) {
+    const contender = await attempt(`a contender on ${store}`, describe)
+    const samples = { stop: [], crash: [], kill: [] }
+    if (contender !== undefined)
+      rows.push({ leaseMs: stores[store].leaseMs, leased: [], ...contender, store, samples })
+  }
+}
+
+/** These trials only wait, so they run side by side, once all processes have started. */
+async function measureLeased() {
+  const cells = rows.flatMap((row) =>
+    row.leased.map((event) => ({
+      row,
+      event,
+      what: `${nameOf(row)}, ${events[event].title}`,
+      contest: contestOf(row),
+    })),
+  )
+  const isOpen = await Promise.all(
+    cells.map(({ what, contest }) => attempt(what, () => contest.open().then(() => true))),
+  )
+  progress('waiting for leases to expire, which takes up to a minute')
+  const endMs = now() + size.leasedMs
+  async function repeat({ row, event, what, contest }) {
     do row.samples[event].push(await contest.trial(events[event].signal, size.renewalMs))
     while (now() < endMs)
     progress(`${what}: ${cell(row, event)}`)
-  })
-  contest.close()
+  }
+  await Promise.all(
+    cells.map(async (each, index) => {
+      if (isOpen[index]) await attempt(each.what, () => repeat(each))
+      each.contest.close()
+    }),
+  )
 }
 
 /** The contenders take turns, so that whatever else the machine does affects them alike. */
@@ -55,23 +72,22 @@ async function measurePrompt(store) {
   const cells = Object.keys(events).flatMap((event) =>
     [...contests.keys()].filter(({ prompt }) => prompt.includes(event)).map((row) => ({ row, event })),
   )
-  const forMs = size.promptMsPerCell * cells.length
-  progress(`${stores[store].title}: handing over for ${forMs / 1000} s`)
-  const endMs = now() + forMs
-  do {
+  progress(`${stores[store].title}: handing over`)
+  for (let round = 0; round < size.rounds; round++) {
     for (const { row, event } of cells)
       await play(row, async (contest) =>
         row.samples[event].push(await contest.trial(events[event].signal, JITTER_MS)),
       )
-  } while (now() < endMs && failed.size < contests.size)
+  }
   for (const contest of contests.values()) contest.close()
 }
 
 /** The lease if the trials waited for it, and otherwise their median. */
-function typical({ samples, leased, leaseMs }, event) {
+function typical({ store, samples, leased, leaseMs }, event) {
   const { p50, max } = distribution(samples[event])
-  const wait = max !== null && leased.includes(event) ? leaseWait(max, leaseMs) : undefined
-  return wait === undefined ? { ms: p50, text: duration(p50) } : { ms: leaseMs, text: wait }
+  const isLeased = max !== null && leased.includes(event) && !stores[store].expiresLate
+  const wait = isLeased ? leaseWait(max, leaseMs) : undefined
+  return wait === undefined ? { ms: p50, text: duration(p50) } : { ms: leaseMs, text: 'lease' }
 }
 
 function cell(row, event) {
@@ -83,12 +99,10 @@ function byEvent(row, describe) {
   return Object.fromEntries(Object.entries(events).map(([event, { title }]) => [title, describe(row, event)]))
 }
 
-for (const store of section.stores)
-  await attempt(store, async () => servers.set(store, await stores[store].start()))
-const served = rows.filter(({ store }) => servers.has(store))
-progress('waiting for leases to expire, which takes up to a minute')
-await Promise.all(served.flatMap((row) => row.leased.map((event) => measureLeased(row, event))))
-for (const [store, server] of servers) {
+for (const store of section.stores) await attempt(store, () => addStore(store))
+await measureLeased()
+// The servers that are busiest while idle come late in the table, so this order stops them early.
+for (const [store, server] of [...servers].toReversed()) {
   await measurePrompt(store)
   await server.close()
 }
@@ -96,11 +110,16 @@ for (const [store, server] of servers) {
 section.publish(
   '![The following table, on a logarithmic scale](handover.svg)',
   table(
-    served.map((row) => ({ store: stores[row.store].title, candidates: row.label, ...byEvent(row, cell) })),
+    rows.map((row) => ({
+      store: stores[row.store].title,
+      candidates: row.label,
+      lease: leaseOf(row),
+      ...byEvent(row, cell),
+    })),
   ),
 )
 const lengthOf = (row, event) => typical(row, event).ms
-const bars = served.map((row) => ({
+const bars = rows.map((row) => ({
   label: nameOf(row),
   isOurs: row.label.startsWith('Mandate'),
   values: byEvent(row, lengthOf),

@@ -14,18 +14,19 @@ export class Candidate {
   ledAt
   /** The instants at which it claimed to lead, if it was asked to report them. */
   claims = []
-  isReady
+  isReady = false
   hasExited = false
   #child
   #stderr = ''
 
   /** Candidates with different temporary folders cannot prove each other's death, as if they ran on different machines. */
   constructor([program, ...args], folder = temporaryFolder()) {
-    // Other programs do not say when they are ready.
-    this.isReady = program !== process.execPath
     const env = { ...process.env, TMPDIR: folder, KUBERNETES_SERVICE_HOST: undefined }
     this.#child = spawn(program, args, { env, stdio: ['ignore', 'pipe', 'pipe'] })
     this.#child.on('exit', () => (this.hasExited = true))
+    // After `kill -9`, the child of `consul lock` lives on and keeps these pipes open.
+    this.#child.stdout.unref()
+    this.#child.stderr.unref()
     this.#child.stderr.on('data', (text) => (this.#stderr += text))
     eachLine(this.#child.stdout, (line) => {
       if (line.endsWith('leading')) this.ledAt = now()

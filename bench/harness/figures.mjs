@@ -1,6 +1,6 @@
 // Numbers of samples, of this machine, and the instant they share.
 import { readFileSync } from 'node:fs'
-import { availableParallelism, cpus, loadavg, release, totalmem, type } from 'node:os'
+import { availableParallelism, cpus, loadavg, type } from 'node:os'
 import { parseArgs } from 'node:util'
 
 /** CLOCK_MONOTONIC in ms: the same for all processes of one machine. */
@@ -27,19 +27,10 @@ export function distribution(samples) {
 
 export const median = (samples) => distribution(samples).p50
 
-export function machine() {
-  return {
-    node: process.version,
-    os: `${type()} ${release()}`,
-    cpu: cpus()[0]?.model ?? 'unknown',
-    cores: availableParallelism(),
-    memoryMiB: Math.round(totalmem() / 1024 / 1024),
-  }
-}
+const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
 
 /** What every object on stdout begins with. */
 export function heading(command) {
-  const manifest = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'))
   return { schemaVersion: 1, command, version: manifest.version }
 }
 
@@ -84,11 +75,12 @@ export function repeatable(name) {
   return [`npm run --silent bench -- ${name}`, ...quoted].join(' ')
 }
 
-export function runOf(command, { cores }, loads, at) {
+/** The line under a table: what was measured, when and where. `loads` are those before and after the run. */
+export function footer(command, loads) {
+  const cores = availableParallelism()
+  const cpu = (cpus()[0]?.model ?? 'unknown').replace(/\((?:R|TM)\)| Processor| CPU| @/g, '').trim()
+  const date = new Date().toISOString().slice(0, 10)
+  const machine = `Node ${process.versions.node}, ${type()}, ${cores}-core ${cpu}`
   const caution = Math.min(...loads) > cores ? ' The machine was busy, so read it as an upper bound.' : ''
-  return `\`${command}\`, ${new Date(at).toISOString().slice(0, 16)}Z.${caution}`
-}
-
-export function describeMachine({ node, os, cpu, cores, memoryMiB }) {
-  return `Node ${node}, ${os}, ${cpu}, ${cores} cores, ${memoryMiB} MiB.`
+  return `\`${command}\`, Mandate ${manifest.version}, ${date}, ${machine}.${caution}`
 }

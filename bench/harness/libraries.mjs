@@ -84,6 +84,14 @@ const libraries = {
     beginWork(() => isConnected)
   },
 
+  async 'pg_advisory_lock with timeout'({ name, url }) {
+    const { timedLock } = await import('./timed-lock.mjs')
+    const { acquire, release } = await timedLock(url, name)
+    onStop(release)
+    void sayReadyWhenIdle()
+    beginWork(await acquire())
+  },
+
   async GET_LOCK({ name, url }) {
     const { createConnection } = await import('mysql2/promise')
     const connection = await createConnection(url)

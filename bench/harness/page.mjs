@@ -33,17 +33,25 @@ export function table(rows) {
   return markdownTable(Object.keys(measured[0]), measured.map(Object.values))
 }
 
+/** Two significant digits, because a second run would not repeat a third. */
+export const significant = (value) =>
+  value.toLocaleString('en-US', { minimumSignificantDigits: 2, maximumSignificantDigits: 2 })
+
 export function duration(ms) {
   if (ms === null) return '-'
-  return ms < 1000 ? `${ms.toFixed(ms < 100 ? 1 : 0)} ms` : `${(ms / 1000).toFixed(1)} s`
+  const rounded = Number(ms.toPrecision(2))
+  return rounded < 1000 ? `${significant(rounded)} ms` : `${significant(rounded / 1000)} s`
 }
+
+/** Breaks a paragraph into lines of at most 120 columns. */
+export const wrap = (text) => text.replace(/(.{1,120})(?: |$)/g, '$1\n').trimEnd()
 
 /**
  * Describes a wait for a lease, whose length only shows how long ago the last renewal was. Returns undefined if the
  * lease is unknown or does not explain the slowest trial.
  */
 export function leaseWait(slowestMs, leaseMs) {
-  return slowestMs <= leaseMs + NOTICE_MS ? `up to the ${leaseMs / 1000} s lease` : undefined
+  return slowestMs <= leaseMs + NOTICE_MS ? `${leaseMs / 1000} s lease` : undefined
 }
 
 export const integer = (value) => Math.round(value).toLocaleString('en-US')

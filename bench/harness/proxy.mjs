@@ -4,7 +4,10 @@ import { connect, createServer } from 'node:net'
 import { requestCounter } from './requests.mjs'
 
 export async function startProxy({ port, url }, { delayMs = 0, onClient } = {}) {
-  const proxy = { url, isCut: false }
+  const upstream = new Set()
+  /** The ports by which the server knows the open connections. */
+  const clientPorts = () => Array.from(upstream, ({ localPort }) => localPort)
+  const proxy = { url, isCut: false, clientPorts }
   const forward = (from, to, schedule) => {
     from.on('data', (data) => proxy.isCut || schedule(() => to.write(data)))
     from.on('close', () => proxy.isCut || schedule(() => to.end()))
@@ -14,6 +17,7 @@ export async function startProxy({ port, url }, { delayMs = 0, onClient } = {}) 
   const later = (action) => setTimeout(() => action(), delayMs)
   const listener = createServer({ noDelay: true }, (client) => {
     const server = connect({ host: '127.0.0.1', port, noDelay: true })
+    upstream.add(server.on('close', () => upstream.delete(server)))
     onClient?.(client)
     forward(client, server, atOnce)
     forward(server, client, delayMs > 0 ? later : atOnce)

@@ -1,20 +1,34 @@
 // What the published benchmarks share: options, progress, failures, and the way into the docs.
 import { readFileSync, writeFileSync } from 'node:fs'
-import { describeMachine, fail, load, machine, readOptions, runOf } from './figures.mjs'
-import { withBlock } from './page.mjs'
+import { fail, footer, load, readOptions } from './figures.mjs'
+import { withBlock, wrap } from './page.mjs'
 import { summaryOf } from './summary.mjs'
 
 const failures = new Set()
+const missing = new Set()
 const inRoot = (path) => new URL(`../../${path}`, import.meta.url)
 const read = (path) => readFileSync(inRoot(path), 'utf8')
 
 export const progress = (text) => console.error(`${new Date().toTimeString().slice(0, 8)} ${text}`)
+
+/** A server or a peer that this machine lacks. It is named under the table, but does not fail the run. */
+export class NotInstalled extends Error {
+  constructor(program) {
+    super(`${program} is not installed: run \`npm run servers ${program}\``)
+    this.program = program
+  }
+}
 
 /** Reports a failure and resolves with undefined, so that the remaining measurements still run. */
 export async function attempt(what, measure) {
   try {
     return await measure()
   } catch (error) {
+    if (error instanceof NotInstalled) {
+      progress(error.message)
+      missing.add(error.program)
+      return undefined
+    }
     progress(`${what} FAILED: ${error.message}`)
     failures.add(what)
     process.exitCode = 1
@@ -22,12 +36,10 @@ export async function attempt(what, measure) {
   }
 }
 
-/** `stores` are measured by default, and `otherStores` only on request. */
-export function openSection(name, stores, otherStores = []) {
-  const known = [...stores, ...otherStores]
-  const usage = `npm run bench -- ${name} [--quick] [--only ${known.join('|')}]`
+export function openSection(name, stores) {
+  const usage = `npm run bench -- ${name} [--quick] [--only ${stores.join('|')}]`
   const { quick, only } = readOptions({ quick: { type: 'boolean' }, only: { type: 'string' } }, usage)
-  if (only !== undefined && !known.includes(only)) fail(usage)
+  if (only !== undefined && !stores.includes(only)) fail(usage)
   const loadBefore = load()
 
   function writeFile(path, text) {
@@ -37,13 +49,15 @@ export function openSection(name, stores, otherStores = []) {
   const writeBlock = (path, text, block) => writeFile(path, withBlock(read(path), block, text))
 
   function publishIn(block, ...paragraphs) {
-    if (failures.size > 0) paragraphs.push(`These measurements failed: ${[...failures].join('; ')}.`)
+    const notes = [footer(`npm run bench ${name}`, [loadBefore, load()])]
+    if (missing.size > 0) notes.push(`Not installed, and so not measured: ${[...missing].join(', ')}.`)
+    if (failures.size > 0) notes.push(`These measurements failed: ${[...failures].join('; ')}.`)
+    missing.clear()
     failures.clear()
-    paragraphs.push(runOf(`npm run bench ${name}`, machine(), [loadBefore, load()], Date.now()))
+    paragraphs.push(wrap(notes.join(' ')))
     const text = paragraphs.join('\n\n')
     console.log(`\n${text}\n`)
     writeBlock('docs/performance.md', text, block)
-    writeBlock('docs/performance.md', describeMachine(machine()), 'machine')
     writeBlock('README.md', summaryOf(read('docs/performance.md')), 'summary')
   }
 

@@ -1,6 +1,6 @@
 // The requests that one tick costs, by the number of replicas that compete for it.
-import { round, sleep } from '../harness/figures.mjs'
-import { integer, table } from '../harness/page.mjs'
+import { sleep } from '../harness/figures.mjs'
+import { integer, significant, table } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
 import { attempt, progress } from '../harness/section.mjs'
@@ -23,12 +23,13 @@ export async function measureFleetSizes({ quick, stores: chosen }) {
       withServer(store, async (server) => rows.push(...(await grow(store, server, sizes)))),
     )
   }
-  for (const replicas of chosen.includes('postgres') ? FREQUENT_SIZES : [])
-    await attempt('a job every second', () =>
-      withServer('postgres', async (server) =>
-        rows.push(await everySecond(server, replicas, quick ? 10 : 60)),
-      ),
-    )
+  // These fleets are nearly idle, so they run side by side.
+  const frequent = (chosen.includes('postgres') ? FREQUENT_SIZES : []).map((replicas) =>
+    attempt('a job every second', () =>
+      withServer('postgres', (server) => everySecond(server, replicas, quick ? 10 : 30)),
+    ),
+  )
+  rows.push(...(await Promise.all(frequent)))
   return rows.length === 0 ? [] : [table(rows)]
 }
 
@@ -78,7 +79,7 @@ function rowOf(store, replicas, requests) {
     store,
     replicas,
     'requests for one tick': integer(requests),
-    'per replica': round(requests / replicas),
+    'per replica': significant(requests / replicas),
   }
 }
 

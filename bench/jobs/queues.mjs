@@ -4,8 +4,8 @@ import { execFileSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { condaServer } from '../../scripts/servers/conda.mjs'
 import { versionOf } from '../harness/alternatives.mjs'
-import { markdownTable, median, round, sleep } from '../harness/figures.mjs'
-import { duration, integer } from '../harness/page.mjs'
+import { markdownTable, median, sleep } from '../harness/figures.mjs'
+import { duration, integer, significant } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
 import { progress } from '../harness/section.mjs'
@@ -72,7 +72,7 @@ function figuresOf(name, busy, quiet, triggerMs, minutes) {
     'lateness of a tick': duration(median(busy.runs.map(({ wallMs }) => (wallMs - tickMs) % MINUTE_MS))),
     'delay of a trigger': duration(median(triggerMs)),
     'idle requests a minute': integer(quiet.requests / minutes),
-    'requests per run': round((busy.requests - quiet.requests) / busy.runs.length),
+    'requests per run': significant((busy.requests - quiet.requests) / busy.runs.length),
     'memory of a replica': `${integer(quiet.rssBytes / 2 ** 20)} MiB`,
   }
 }
@@ -89,7 +89,7 @@ function versionsOf(names, execPath) {
   const queues = names.filter((name) => contenders[name].library !== undefined)
   const versions = queues.map((name) => `${name} ${versionOf(contenders[name].library)}`)
   const node = execFileSync(execPath, ['--version'], { encoding: 'utf8' }).trim()
-  return `${versions.join(', ')}. All columns ran on Node ${node}.`
+  return `${versions.join(', ')}. The replicas ran on Node ${node.slice(1)}.`
 }
 
 /** The replicas of one contender, with a server of their own. */

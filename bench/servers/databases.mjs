@@ -1,8 +1,10 @@
 // Databases on loopback. PostgreSQL and MariaDB flush to disk as they do by default, and Redis keeps nothing.
+// `disconnect` makes the server close the connections from some ports, and resolves with the instant of that request.
 import { execFile } from 'node:child_process'
 import { chownSync } from 'node:fs'
 import { promisify } from 'node:util'
 import { newMariadb } from '../../scripts/servers/mariadb.mjs'
+import { now } from '../harness/figures.mjs'
 import { freePorts, temporaryFolder } from '../harness/processes.mjs'
 import { answerTo, flags, installed, serve } from './serve.mjs'
 
@@ -31,7 +33,22 @@ export async function postgres() {
   const args = ['-D', cwd, '-k', '', '-p', String(port), '-c', 'max_connections=300']
   // After SIGKILL its shared memory would stay allocated.
   const close = await serve(programs.postgres, args, { ...user, cwd, isReady, stopWith: 'SIGQUIT' })
-  return { port, url, close }
+  async function disconnect(ports) {
+    const client = new pg.Client(url)
+    await client.connect()
+    try {
+      const { rows } = await client.query('SELECT pid FROM pg_stat_activity WHERE client_port = ANY($1)', [
+        ports,
+      ])
+      if (rows.length === 0) throw new Error('there was no connection to close')
+      const at = now()
+      await client.query('SELECT pg_terminate_backend(unnest($1::int[]))', [rows.map(({ pid }) => pid)])
+      return at
+    } finally {
+      await client.end()
+    }
+  }
+  return { port, url, close, disconnect }
 }
 
 export async function mysql() {
@@ -63,5 +80,14 @@ export async function redis() {
     env: { LD_LIBRARY_PATH: programs.libraries },
     isReady: async () => (await answerTo('PING\r\n', port)).startsWith('+PONG'),
   })
-  return { port, url: `redis://127.0.0.1:${port}`, close }
+  async function disconnect(ports) {
+    const at = now()
+    const answers = await answerTo(
+      ports.map((each) => `CLIENT KILL ADDR 127.0.0.1:${each}\r\n`).join(''),
+      port,
+    )
+    if (!answers.includes(':1')) throw new Error('there was no connection to close')
+    return at
+  }
+  return { port, url: `redis://127.0.0.1:${port}`, close, disconnect }
 }

@@ -4,10 +4,11 @@ import { once } from 'node:events'
 import { connect } from 'node:net'
 import { findServer } from '../../scripts/servers.mjs'
 import { until } from '../harness/processes.mjs'
+import { NotInstalled } from '../harness/section.mjs'
 
 export function installed(name) {
   const found = findServer(name)
-  if (found === undefined) throw new Error(`${name} is not installed: run \`npm run servers ${name}\``)
+  if (found === undefined) throw new NotInstalled(name)
   return found
 }
 

@@ -1,5 +1,5 @@
 // For each backend: its name in a table, how its server starts, the least options that reach that server, and the
-// default lease if its figures are published.
+// default lease. A store that `expiresLate` may keep a session well beyond its lease.
 import { consul, etcd, zookeeper } from './coordinators.mjs'
 import { mysql, postgres, redis } from './databases.mjs'
 import { kubernetes } from './kubernetes.mjs'
@@ -11,8 +11,20 @@ export const stores = {
   mysql: { title: 'MariaDB', start: mysql, options: database, leaseMs: 10_000 },
   redis: { title: 'Redis', start: redis, options: database, leaseMs: 10_000 },
   etcd: { title: 'etcd', start: etcd, options: (url) => ({ endpoints: [url] }), leaseMs: 5000 },
-  consul: { title: 'Consul', start: consul, options: (url) => ({ address: url }) },
-  zookeeper: { title: 'ZooKeeper', start: zookeeper, options: (url) => ({ servers: [url] }) },
+  consul: {
+    title: 'Consul',
+    start: consul,
+    options: (url) => ({ address: url }),
+    leaseMs: 10_000,
+    expiresLate: true,
+  },
+  zookeeper: {
+    title: 'ZooKeeper',
+    start: zookeeper,
+    options: (url) => ({ servers: [url] }),
+    leaseMs: 4000,
+    expiresLate: true,
+  },
   kubernetes: {
     title: 'Kubernetes',
     start: kubernetes,

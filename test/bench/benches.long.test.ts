@@ -93,7 +93,7 @@ describe('npm run bench', () => {
       // The first one fails, because jobs are not measured on Raft.
       const { code, stdout, stderr } = await run('jobs', 'handover', 'cost', '--quick', '--only', 'raft')
       expect(code, stderr).toBe(64)
-      expect(stdout).toMatch(/^\| Raft \| Mandate( \| \*\*[^*]*[\d.]+ m?s[^*]*\*\* [^|]+){3} \|$/m)
+      expect(stdout).toMatch(/^\| Raft \| Mandate \| 1 s( \| \*\*(lease|[\d.]+ m?s)\*\* [^|]+){3} \|$/m)
       expect(stdout).toMatch(/^\| grants per second, 256 at a time \| [1-9]/m)
       expect(readFileSync(page, 'utf8')).toBe(before)
     },

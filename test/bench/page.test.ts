@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import { chart } from '../../bench/handover/chart.mjs'
-import { leaseWait, table, withBlock } from '../../bench/harness/page.mjs'
+import { duration, leaseWait, table, withBlock, wrap } from '../../bench/harness/page.mjs'
 import { summaryOf } from '../../bench/harness/summary.mjs'
 
 const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
@@ -22,7 +22,17 @@ describe('a published benchmark', () => {
     ['README.md', ['summary']],
     [
       'docs/performance.md',
-      ['handover', 'faults', 'databases', 'jobs queues', 'jobs replicas', 'bursts', 'spread', 'cost'],
+      [
+        'handover',
+        'restart',
+        'faults',
+        'databases',
+        'jobs queues',
+        'jobs replicas',
+        'bursts',
+        'spread',
+        'cost',
+      ],
     ],
   ])('finds its block in %s', (path, names) => {
     const page = read(path)
@@ -34,9 +44,52 @@ describe('a published benchmark', () => {
   })
 
   it('shows a wait as the lease only if the lease explains it', () => {
-    expect(leaseWait(7800, 10_000)).toBe('up to the 10 s lease')
+    expect(leaseWait(7800, 10_000)).toBe('10 s lease')
     expect(leaseWait(23_700, 10_000)).toBeUndefined()
     expect(leaseWait(7800, undefined)).toBeUndefined()
+  })
+
+  it.each([
+    [0.412, '0.41 ms'],
+    [8, '8.0 ms'],
+    [32.6, '33 ms'],
+    [545, '550 ms'],
+    [999.6, '1.0 s'],
+    [23_700, '24 s'],
+  ])('shows %d ms with two significant digits', (ms, text) => {
+    expect(duration(ms)).toBe(text)
+  })
+
+  it('wraps its prose as the manual does', () => {
+    expect(wrap(`${'a'.repeat(118)} b c`)).toBe(`${'a'.repeat(118)} b\nc`)
+  })
+
+  describe('in the README', () => {
+    const onKubernetes = (candidates: string, SIGTERM: string) => ({
+      store: 'Kubernetes',
+      candidates,
+      SIGTERM,
+    })
+    const ours = onKubernetes('Mandate', '**21 ms** (40 ms, 11)')
+    const semaphore = {
+      store: 'Redis',
+      candidates: 'redis-semaphore 5.8.0',
+      paused: '10 s lease, **overlap 0.41 ms**',
+      'cut off': '10 s lease, **overlap over 6 s**',
+    }
+    const summary = (...handover: object[]): string =>
+      summaryOf(block('handover', table(handover)) + block('faults', table([semaphore])))
+
+    it('names two leaders only if the overlap did not end', () => {
+      expect(summary(ours)).toContain('| freezes | - | - | - | up to 10 s |')
+      expect(summary(ours)).toContain('| is cut off | - | - | - | **two leaders** |')
+    })
+
+    it('is compared with client-go only if that was measured', () => {
+      const theirs = onKubernetes('client-go 0.20', '**2.2 s** (3.9 s, 11)')
+      expect(summary(ours, theirs)).toMatch(/21 ms with Mandate and 2\.2 s with client-go 0\.20/)
+      expect(summary(ours)).not.toContain('client-go')
+    })
   })
 
   it('leaves out the row of a failed measurement', () => {
