@@ -16,7 +16,7 @@ const anything = { node: true, packages: true }
  * The rooms from the bottom up. Each lists the rooms that it may import, and says whether it may import Node's modules
  * and other packages. A test fails for a listed room that nothing imports.
  */
-export const ROOMS = {
+export const LAYERS = {
   errors: may(''),
   version: may(''),
   seams: may('errors'),
@@ -71,13 +71,13 @@ export const ROOMS = {
 }
 
 /** The room a file belongs to, by its path; undefined if the table has none for it. */
-export function roomOf(path) {
+export function layerOf(path) {
   const [top, first = '', second = ''] = path.split('/')
   if (top === 'simulator' || top === 'playground') return top
   if (first === 'observability') return second.startsWith('channels') ? 'channels' : 'metrics'
   if (first === 'backends' && /^(raft|paxos|bully)\.ts$/.test(second)) return 'engines'
   const name = first === 'embedded' ? `embedded/${second}` : first.replace(/\.ts$/, '')
-  return Object.hasOwn(ROOMS, name) ? name : undefined
+  return Object.hasOwn(LAYERS, name) ? name : undefined
 }
 
 /** The files of the cluster that touch the system: its sockets, and its log on disk. */
@@ -106,25 +106,25 @@ export function importsOf(text) {
   return { specifiers, unread: unread.map((line) => line.trim()) }
 }
 
-function packageProblem(path, room, specifier) {
-  const rules = ROOMS[room]
+function packageProblem(path, layer, specifier) {
+  const rules = LAYERS[layer]
   if (specifier.startsWith('node:')) {
     if (rules.node || isClusterEdge(path)) return undefined
-    const hint = room === 'embedded/cluster' ? ': only cluster/tcp/ and cluster/log/ may' : ''
-    return `${path}: ${room} must not import ${specifier}${hint}`
+    const hint = layer === 'embedded/cluster' ? ': only cluster/tcp/ and cluster/log/ may' : ''
+    return `${path}: ${layer} must not import ${specifier}${hint}`
   }
   if (rules.packages) return undefined
-  return `${path}: ${room} must not import the package '${specifier}'`
+  return `${path}: ${layer} must not import the package '${specifier}'`
 }
 
-function directionProblem(path, room, target) {
-  const targetRoom = roomOf(target)
-  if (targetRoom === undefined || targetRoom === room) return undefined
+function directionProblem(path, layer, target) {
+  const targetLayer = layerOf(target)
+  if (targetLayer === undefined || targetLayer === layer) return undefined
   // The commands that start it load it lazily.
-  if (targetRoom === 'simulator' && path === 'src/cli/commands/index.ts') return undefined
-  if (targetRoom === 'system' && isClusterEdge(path)) return undefined
-  if (!ROOMS[room].imports.includes(targetRoom))
-    return `${path}: ${room} must not import ${targetRoom} (${target})`
+  if (targetLayer === 'simulator' && path === 'src/cli/commands/index.ts') return undefined
+  if (targetLayer === 'system' && isClusterEdge(path)) return undefined
+  if (!LAYERS[layer].imports.includes(targetLayer))
+    return `${path}: ${layer} must not import ${targetLayer} (${target})`
   return undefined
 }
 
@@ -155,8 +155,8 @@ export function checkImports(files) {
   const graph = new Map()
   for (const [path, text] of files) {
     if (isTest(path)) continue
-    const room = roomOf(path)
-    if (room === undefined) {
+    const layer = layerOf(path)
+    if (layer === undefined) {
       problems.push(`${path}: belongs to no room; add the room to the table in scripts/check-imports.mjs`)
       continue
     }
@@ -167,7 +167,7 @@ export function checkImports(files) {
     const targets = new Set()
     for (const specifier of specifiers) {
       if (!specifier.startsWith('.')) {
-        problems.push(packageProblem(path, room, specifier))
+        problems.push(packageProblem(path, layer, specifier))
         continue
       }
       const target = posix.join(posix.dirname(path), specifier)
@@ -179,7 +179,7 @@ export function checkImports(files) {
       else if (isTest(target)) problems.push(`${path}: imports the test file ${target}`)
       else {
         targets.add(target)
-        problems.push(directionProblem(path, room, target))
+        problems.push(directionProblem(path, layer, target))
       }
     }
     graph.set(path, targets)

@@ -86,7 +86,7 @@ function main(args) {
     try {
       const server = kind.find({ cache }) ?? kind.fetch({ cache })
       found.push(server)
-      if (!json) tell(server)
+      if (!json) emit(server)
     } catch (error) {
       if (asked.length > 0 || (kind.obtainable?.() ?? true)) failed++
       const reason = error instanceof Error ? error.message : String(error)
@@ -102,7 +102,7 @@ function printMissing(names) {
   return 0
 }
 
-function tell({ name, version, from, programs }) {
+function emit({ name, version, from, programs }) {
   console.log(`${name} ${version} (${from === 'PATH' ? 'on PATH' : 'fetched'})`)
   for (const [program, path] of Object.entries(programs)) console.log(`  ${program.padEnd(10)} ${path}`)
 }

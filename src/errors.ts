@@ -240,7 +240,7 @@ export function messageOf(thrown: unknown): string {
 /**
  * Formats an invalid value for a message. A numeric string, as from an environment variable, is pointed out as text.
  */
-export function shown(value: unknown): string {
+export function formatValue(value: unknown): string {
   if (typeof value !== 'string') return String(value)
   return /^\s*-?[\d.]+\s*$/.test(value) ? `the text '${value}'` : `'${value}'`
 }

@@ -2,17 +2,20 @@ import { expect, test } from 'vitest'
 import { Player } from '../run/player.ts'
 import { stories } from './stories.ts'
 
-const told = stories.map((story) => ({ name: story.title, story }))
+const reported = stories.map((story) => ({ name: story.title, story }))
 
-test.each(told)('$name: the cores match the text of each step, and there is time to read it', ({ story }) => {
-  const { chapter, lanes } = new Player(story.scenario(), story.fromMs, story)
-  const reached = story.steps[(chapter?.begins.length ?? 0) - 1]?.text ?? 'the end'
-  expect(chapter?.isWhole, `it stops at: ${reached}`).toBe(true)
-  expect(lanes.flatMap(({ run }) => run.failure ?? [])).toEqual([])
-  expect(story.steps.filter(({ question }) => question !== undefined)).toHaveLength(1)
-  expect(chapter?.lastsMs).toBeGreaterThan(15_000)
-  expect(chapter?.lastsMs).toBeLessThan(75_000)
-})
+test.each(reported)(
+  '$name: the cores match the text of each step, and there is time to read it',
+  ({ story }) => {
+    const { chapter, lanes } = new Player(story.scenario(), story.fromMs, story)
+    const reached = story.steps[(chapter?.begins.length ?? 0) - 1]?.text ?? 'the end'
+    expect(chapter?.isWhole, `it stops at: ${reached}`).toBe(true)
+    expect(lanes.flatMap(({ run }) => run.failure ?? [])).toEqual([])
+    expect(story.steps.filter(({ question }) => question !== undefined)).toHaveLength(1)
+    expect(chapter?.lastsMs).toBeGreaterThan(15_000)
+    expect(chapter?.lastsMs).toBeLessThan(75_000)
+  },
+)
 
 test('a player stops at the question, and goes on after the answer', () => {
   const [story] = stories

@@ -4,7 +4,7 @@ import type { Mark, Span } from '../view/facts.ts'
 import type { Run } from './run.ts'
 
 /** True time between two looks. */
-export const LOOK_MS = 20
+export const POLL_MS = 20
 
 /** One engine of a player. */
 export interface Lane {
@@ -22,7 +22,7 @@ export class History {
     return this.#spans.all
   }
 
-  /** Once for each multiple of `LOOK_MS`. */
+  /** Once for each multiple of `POLL_MS`. */
   look(run: Run): void {
     const { now } = run
     const leading = run.leading()
@@ -56,6 +56,6 @@ export class History {
 
   /** How long there were two leaders at once. */
   overlapMs(ms: number): number {
-    return LOOK_MS * this.#overlaps.filter((at) => at <= ms).length
+    return POLL_MS * this.#overlaps.filter((at) => at <= ms).length
   }
 }

@@ -2,7 +2,7 @@
  * Plays a scenario with one engine or two. Each change by the user becomes an action of the plan, and the run starts
  * again from the beginning. So the scenario alone determines the whole run, and the user can go back to any time.
  */
-import { History, LOOK_MS, type Lane } from './history.ts'
+import { History, POLL_MS, type Lane } from './history.ts'
 import { Playback, speedFor } from './playback.ts'
 import { Run } from './run.ts'
 import type { Scenario } from './scenario.ts'
@@ -51,12 +51,12 @@ export class Player extends Playback {
     this.#knownMs = 0
     if (this.chapter === null) return
     this.chapter.begins = [this.chapter.story.fromMs]
-    while (this.#look());
+    while (this.#poll());
   }
 
-  /** Moves on to the next multiple of `LOOK_MS`. False: the story is over. */
-  #look(): boolean {
-    this.#knownMs += LOOK_MS
+  /** Moves on to the next multiple of `POLL_MS`. False: the story is over. */
+  #poll(): boolean {
+    this.#knownMs += POLL_MS
     for (const { run, history } of this.lanes) {
       run.moveTo(this.#knownMs)
       history.look(run)
@@ -68,7 +68,7 @@ export class Player extends Playback {
     const target = Math.min(this.endMs, Math.max(FIRST_MS, ms))
     if (target < this.nowMs)
       this.lanes = this.lanes.map(({ history }, at) => ({ run: new Run(this.scenario, at), history }))
-    while (this.#knownMs + LOOK_MS <= target) this.#look()
+    while (this.#knownMs + POLL_MS <= target) this.#poll()
     for (const { run } of this.lanes) run.moveTo(target)
     this.seenMs = Math.max(this.seenMs, target)
   }

@@ -94,7 +94,7 @@ function run(program, args, cwd) {
     })
   } catch (error) {
     const { stderr = '', stdout = '' } = /** @type {{ stderr?: string, stdout?: string }} */ (error)
-    const told = `${stderr}${stdout}`.trim().split('\n').slice(-5).join('\n  ')
-    throw new Error(`${program} ${args.at(-1)} failed:\n  ${told}`, { cause: error })
+    const reported = `${stderr}${stdout}`.trim().split('\n').slice(-5).join('\n  ')
+    throw new Error(`${program} ${args.at(-1)} failed:\n  ${reported}`, { cause: error })
   }
 }

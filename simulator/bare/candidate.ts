@@ -6,7 +6,7 @@ import type { Timing } from '../../src/lease/timing.ts'
 import type { LossReason } from '../../src/contract/backend.ts'
 import { withBothNames } from '../../src/contract/clock-option.ts'
 import type { CandidacyProtocol } from '../../src/embedded/drivers/logless/candidacy.ts'
-import type { ProtocolOptions, ToldCandidacy } from '../../src/embedded/drivers/logless/engine.ts'
+import type { ProtocolOptions, CandidacyListener } from '../../src/embedded/drivers/logless/engine.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import type { CandidatePlan } from '../core/core-plan.ts'
 import type { Stream } from '../plan/random-streams.ts'
@@ -163,7 +163,7 @@ export class BareCandidate {
   }
 
   /** The events that the session reports to one candidacy. */
-  #heard(standing: Standing): ToldCandidacy {
+  #heard(standing: Standing): CandidacyListener {
     const { candidacy } = standing
     const isPresent = (): boolean => standing.candidacy === candidacy
     return {

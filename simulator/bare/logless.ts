@@ -1,13 +1,13 @@
 /** The common part of the bare worlds of engines without a log. */
 import type {
   ProtocolOptions,
-  SessionLife,
+  SessionCallbacks,
   SessionProtocol,
 } from '../../src/embedded/drivers/logless/engine.ts'
 import type { EngineHost } from '../../src/embedded/cluster/peer/peer-engine.ts'
 import type {
   AnswerMessage,
-  AskMessage,
+  RequestMessage,
   CarriedMessage,
   Core,
   CoreStart,
@@ -24,7 +24,7 @@ export type Answered<Reply> = Extract<AnswerMessage<Reply>, { type: 'answer' }>
 
 export interface LoglessWords<Request, Reply> {
   readonly toPeer: CarriedMessage<Request, Reply>
-  readonly fromHolder: AskMessage<Request>
+  readonly fromHolder: RequestMessage<Request>
   readonly toHolder: AnswerMessage<Reply>
 }
 
@@ -41,7 +41,7 @@ export abstract class LoglessWorld<Request, Reply, Written extends object> exten
   ): Core<Request, Reply, Written>
   protected abstract createSession(
     options: ProtocolOptions,
-    life: SessionLife<Request>,
+    life: SessionCallbacks<Request>,
   ): SessionProtocol<Reply>
   /** The election as a peer knows it; undefined: it does not. */
   electionAt(place: number, election: string): ElectionStatus | undefined {
@@ -87,7 +87,7 @@ export abstract class LoglessWorld<Request, Reply, Written extends object> exten
           this.answers(machine, protocol, message)
       },
     })
-    const post = (message: AskMessage<Request>): void => link.send(message)
+    const post = (message: RequestMessage<Request>): void => link.send(message)
     const protocol = this.createSession(options, Object.assign(life, { post }))
     return { protocol, link }
   }

@@ -2,15 +2,15 @@
 import type { LossReason, Renewal } from '../../src/contract/backend.ts'
 import type {
   ProtocolOptions,
-  SessionLife,
+  SessionCallbacks,
   SessionPhase,
   SessionProtocol,
-  ToldCandidacy,
+  CandidacyListener,
 } from '../../src/embedded/drivers/logless/engine.ts'
 import { holderValidityMs } from '../../src/lease/deadline.ts'
 
 /** The callbacks of a session to its application. */
-export type BareLife = Omit<SessionLife<never>, 'post'>
+export type BareLife = Omit<SessionCallbacks<never>, 'post'>
 
 /** An open session. */
 export interface BareSession {
@@ -29,7 +29,7 @@ interface LifeEvents {
 }
 
 export class Life implements BareLife {
-  readonly candidacies = new Map<string, ToldCandidacy>()
+  readonly candidacies = new Map<string, CandidacyListener>()
   phase: SessionPhase = 'opening'
   session!: BareSession
   readonly #options: ProtocolOptions

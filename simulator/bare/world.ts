@@ -157,10 +157,10 @@ export abstract class BareWorld<W extends Words> implements Surroundings<W> {
 
   /** The faults are long over, so a state that holds now and at the end is permanent. */
   protected settled(): void {
-    this.#early = this.#look()
+    this.#early = this.#poll()
   }
 
-  #look(): Map<string, Seen> {
+  #poll(): Map<string, Seen> {
     const waited = new Set<string>()
     for (const { id, process } of this.machines)
       if (this.plan.core.includes(id))
@@ -188,7 +188,7 @@ export abstract class BareWorld<W extends Words> implements Surroundings<W> {
   /** Checks the state at the end. */
   end(): void {
     if (!this.plan.isJudgedWhole || this.#early === null) return
-    const late = this.#look()
+    const late = this.#poll()
     for (const [election, early] of this.#early) this.judges(election, early, late.get(election) ?? early)
   }
 

@@ -23,7 +23,7 @@ const config = await new Promise<ComparedPeerConfig>((resolve) =>
 const { id, peers, dataDir, timing, exclusivity } = config
 const CLUSTER = 'compared'
 /** How old the last reported deadline of a frozen leader may be. */
-const LOOK_MS = 5
+const POLL_MS = 5
 
 process.title = `mandate compare peer ${id}`
 const meter = new Meter()
@@ -31,13 +31,13 @@ const leaving = new AbortController()
 let losing = 0
 let leadership: LeadershipOf<Guarantee> | null = null
 
-function tell(event: FromComparedPeer): void {
+function emit(event: FromComparedPeer): void {
   process.send?.(event)
 }
 
 function fail(error: unknown): never {
   const code = isMandateError(error) ? error.code : 'INTERNAL'
-  tell({ event: 'failed', code, message: error instanceof Error ? error.message : String(error) })
+  emit({ event: 'failed', code, message: error instanceof Error ? error.message : String(error) })
   process.exit(1)
 }
 
@@ -68,7 +68,7 @@ function metered<ToPeer, FromHolder, ToHolder>(
 function receive(command: ToComparedPeer): void {
   switch (command.type) {
     case 'count':
-      tell({ event: 'counted', traffic: meter.read() })
+      emit({ event: 'counted', traffic: meter.read() })
       break
     case 'lose':
       losing = command.probability
@@ -80,20 +80,20 @@ function receive(command: ToComparedPeer): void {
 
 /** Resolved after the loss. A process that was frozen learns of it late. */
 function follow(held: LeadershipOf<Guarantee>): void {
-  tell({ event: 'leads', at: monotonicMs() })
+  emit({ event: 'leads', at: monotonicMs() })
   leadership = held
   let until = 0
-  const look = (): void => {
+  const check = (): void => {
     // The clock is read first, because a pause between the two must not extend the leadership.
     const nowMs = monotonicMs()
     const remainingMs = held.remainingMs()
     if (remainingMs > 0) until = nowMs + remainingMs
   }
-  look()
-  const looking = setInterval(look, LOOK_MS)
+  check()
+  const looking = setInterval(check, POLL_MS)
   held.signal.addEventListener('abort', () => {
     clearInterval(looking)
-    tell({ event: 'lost', at: monotonicMs(), until })
+    emit({ event: 'lost', at: monotonicMs(), until })
   })
 }
 
@@ -113,7 +113,7 @@ async function run(): Promise<void> {
     resigned.then(() => backend.close()).then(() => process.exit(0), fail)
   })
   await backend.start()
-  tell({ event: 'ready' })
+  emit({ event: 'ready' })
   const election = createElection({
     name: 'compared',
     backend,

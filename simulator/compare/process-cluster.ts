@@ -80,7 +80,7 @@ export class ProcessCluster implements ComparedCluster {
     const asked = [...this.#processes.values()].filter(({ state }) => state === 'running')
     for (const each of asked) {
       each.counting = true
-      this.#tell(each, { type: 'count' })
+      this.#emit(each, { type: 'count' })
     }
     const isGone = (each: Process): boolean => this.#processes.get(each.id) !== each
     await this.until(() => asked.every((each) => !each.counting || isGone(each)), 'what the peers counted')
@@ -125,7 +125,7 @@ export class ProcessCluster implements ComparedCluster {
   }
 
   loss(probability: number): void {
-    for (const process of this.#processes.values()) this.#tell(process, { type: 'lose', probability })
+    for (const process of this.#processes.values()) this.#emit(process, { type: 'lose', probability })
   }
 
   advance(ms: number): Promise<void> {
@@ -233,7 +233,7 @@ export class ProcessCluster implements ComparedCluster {
     process.leadsSince = undefined
   }
 
-  #tell({ child }: Process, command: ToComparedPeer): void {
+  #emit({ child }: Process, command: ToComparedPeer): void {
     child.send(command)
   }
 

@@ -30,7 +30,7 @@ export interface SimulatedClusterOptions {
 }
 
 /** How often leaderships are checked for an overlap, in ms of true time. */
-const LOOK_MS = 1
+const POLL_MS = 1
 const ELECTION = 'compared'
 const PATIENCE_MS = 120_000
 
@@ -138,8 +138,8 @@ export class SimulatedCluster<ToPeer, FromHolder, ToHolder> implements ComparedC
     const endMs = this.nowMs + ms
     while (this.nowMs < endMs) {
       this.#options.stop?.throwIfAborted()
-      await this.#clock.advanceAsync(Math.min(LOOK_MS, endMs - this.nowMs))
-      this.#look()
+      await this.#clock.advanceAsync(Math.min(POLL_MS, endMs - this.nowMs))
+      this.#poll()
     }
   }
 
@@ -148,7 +148,7 @@ export class SimulatedCluster<ToPeer, FromHolder, ToHolder> implements ComparedC
     const endMs = this.nowMs + PATIENCE_MS
     while (!holds()) {
       if (this.nowMs >= endMs) throw new Error(`not within ${PATIENCE_MS} simulated ms: ${what}`)
-      await this.advance(LOOK_MS)
+      await this.advance(POLL_MS)
     }
   }
 
@@ -213,12 +213,12 @@ export class SimulatedCluster<ToPeer, FromHolder, ToHolder> implements ComparedC
     await promise
   }
 
-  #look(): void {
+  #poll(): void {
     const believers = [...this.#members.values()].filter(({ leadership }) => leadership?.isValid() === true)
     if (believers.length > 1) {
       if (this.#overlapping)
-        this.overlapsMs[this.overlapsMs.length - 1] = (this.overlapsMs.at(-1) ?? 0) + LOOK_MS
-      else this.overlapsMs.push(LOOK_MS)
+        this.overlapsMs[this.overlapsMs.length - 1] = (this.overlapsMs.at(-1) ?? 0) + POLL_MS
+      else this.overlapsMs.push(POLL_MS)
     }
     this.#overlapping = believers.length > 1
   }

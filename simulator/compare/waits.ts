@@ -9,7 +9,7 @@ export class Waits {
 
   /** Called when a condition may have changed. */
   look(): void {
-    for (const look of this.#looks) look()
+    for (const check of this.#looks) check()
   }
 
   /**
@@ -22,19 +22,19 @@ export class Waits {
       if (ended.aborted) return reject(ended.reason as Error)
       const settle = (error?: Error): void => {
         clearTimeout(limit)
-        this.#looks.delete(look)
+        this.#looks.delete(check)
         ended.removeEventListener('abort', aborted)
         if (error === undefined) resolve()
         else reject(error)
       }
       const aborted = (): void => settle(ended.reason as Error)
-      const look = (): void => {
+      const check = (): void => {
         if (holds()) settle()
       }
       const limit = setTimeout(() => settle(late()), limitMs)
       ended.addEventListener('abort', aborted)
-      this.#looks.add(look)
-      look()
+      this.#looks.add(check)
+      check()
     })
   }
 }

@@ -8,7 +8,7 @@ import type {
   PeerMessage,
 } from '../../src/embedded/cluster/wire/messages.ts'
 import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
-import { changeObstacle } from '../../src/embedded/protocols/raft/members.ts'
+import { changeBlocker } from '../../src/embedded/protocols/raft/members.ts'
 import { createRaft, leaderOf, membersOf, type Raft } from '../../src/embedded/protocols/raft/state.ts'
 import { step as raftStep } from '../../src/embedded/protocols/raft/step.ts'
 import { SafetyChecks, type CheckedPeer } from './raft-safety-checks.ts'
@@ -109,8 +109,8 @@ export class CoreWorld extends BareWorld<RaftWords> {
       beat: () => protocol.beat(),
       message: (message) => {
         // From the voter of the same process. Messages of other processes are checked when they are sent.
-        const said = message.type === 'support' ? message.message : null
-        if (said?.type === 'keepalive-ack' && said.voter === id) this.claims.tells(place, said)
+        const output = message.type === 'support' ? message.message : null
+        if (output?.type === 'keepalive-ack' && output.voter === id) this.claims.tells(place, output)
         protocol.received(message)
       },
     })
@@ -156,7 +156,7 @@ export class CoreWorld extends BareWorld<RaftWords> {
       voters: ids.filter((id) => wanted.has(id)),
       learners: ids.filter((id) => !wanted.has(id)),
     }
-    if (changeObstacle(raft, members) !== null) return undefined
+    if (changeBlocker(raft, members) !== null) return undefined
     this.#wantedVoters = null
     this.tally('changed voters')
     return members

@@ -11,7 +11,7 @@ export interface DiskOwner {
   readonly ruined: boolean
   /** Counts and reports a fault. */
   did(fault: string): void
-  tell(told: Told): void
+  tell(reported: Told): void
   crash(fault: string, backAfterMs: number | null): void
   startAfter(ms: number): void
 }

@@ -23,11 +23,11 @@ export function storageOn(disk: Disk, process: Incarnation, tap: StorageTap): St
     records = replaces ? batch.length : records + batch.length
     // A compaction contains no new records.
     if (!replaces) tap.appended(number, batch)
-    const tell: Done = (error) => {
+    const emit: Done = (error) => {
       if (error === undefined && !replaces) tap.durable(number)
       done(error)
     }
-    process.act(() => disk.append(process, { number, records: batch, replaces, done: tell }))
+    process.act(() => disk.append(process, { number, records: batch, replaces, done: emit }))
   }
   const open = (): Promise<Recovered<LogRecord>> =>
     disk.open(process, (found) => tap.recovered(found.incarnation, found.records))

@@ -219,16 +219,16 @@ export class Disk {
   close(process: Incarnation): Promise<void> {
     return new Promise((resolve) => {
       if (!process.touch('open')) return
-      const look = (): void => {
+      const check = (): void => {
         if (this.#owner !== process) return resolve()
         if (this.#failed === undefined && (this.#writing !== null || this.#queue.length > 0)) {
-          this.#options.scheduler.put(new Input(process, look), this.#options.scheduler.now + 1)
+          this.#options.scheduler.put(new Input(process, check), this.#options.scheduler.now + 1)
           return
         }
         this.#owner = null
         resolve()
       }
-      look()
+      check()
     })
   }
 

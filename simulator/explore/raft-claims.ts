@@ -28,13 +28,13 @@ function unbackedPromise({ process, sent }: Outcome, checked: Record<string, num
   for (const { message } of sent) {
     if (message.type === 'pre-vote' || message.type === 'pre-vote-reply') continue
     count(checked, 'durable-before-told')
-    const told = `sends ${message.type} of term ${message.term}`
-    if (hardState.term < message.term) return unbacked(`${told}, its disk says term ${hardState.term}`)
+    const reported = `sends ${message.type} of term ${message.term}`
+    if (hardState.term < message.term) return unbacked(`${reported}, its disk says term ${hardState.term}`)
     if (hardState.term > message.term) continue
     const votes = message.type === 'vote' || (message.type === 'vote-reply' && message.granted)
-    if (votes && hardState.votedFor === null) return unbacked(`${told}, its disk knows of no vote`)
+    if (votes && hardState.votedFor === null) return unbacked(`${reported}, its disk knows of no vote`)
     if (message.type === 'append-reply' && message.accepted && entries.length < message.matchIndex) {
-      return unbacked(`${told} for entry ${message.matchIndex}, its disk ends at ${entries.length}`)
+      return unbacked(`${reported} for entry ${message.matchIndex}, its disk ends at ${entries.length}`)
     }
   }
   return null

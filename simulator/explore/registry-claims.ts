@@ -165,12 +165,12 @@ function disagreement({ after, before, events }: Applied, checked: Record<string
 }
 
 function untold(before: Registry, after: Registry, events: readonly RegistryEvent[]): Broken {
-  const told = new Map([...before.elections].map(([name, { holder }]) => [name, holder?.session ?? null]))
+  const reported = new Map([...before.elections].map(([name, { holder }]) => [name, holder?.session ?? null]))
   for (const event of events) {
-    if (event.type === 'freed') told.set(event.election, null)
-    if (event.type === 'granted') told.set(event.election, event.session)
+    if (event.type === 'freed') reported.set(event.election, null)
+    if (event.type === 'granted') reported.set(event.election, event.session)
   }
-  for (const [name, holder] of told) {
+  for (const [name, holder] of reported) {
     const real = after.elections.get(name)?.holder?.session ?? null
     if (real !== holder) {
       return {

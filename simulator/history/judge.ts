@@ -83,8 +83,8 @@ export class Judge {
     return seats
   }
 
-  tell(at: number, process: string, run: number, told: Told): void {
-    this.show(Object.assign({ at, sequence: this.next(), process, run }, told))
+  tell(at: number, process: string, run: number, reported: Told): void {
+    this.show(Object.assign({ at, sequence: this.next(), process, run }, reported))
   }
 
   /** The number of the next event. */

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { callbackDiscipline } from './callback-discipline.ts'
 import { judge, type Story, type StoryProcess } from './testing/story.ts'
 
-const alone = (tell: (a: StoryProcess, story: Story) => void) => (story: Story) =>
-  tell(story.process('a'), story)
+const alone = (emit: (a: StoryProcess, story: Story) => void) => (story: Story) =>
+  emit(story.process('a'), story)
 
 describe('callback-discipline', () => {
   it('holds for a correct campaign and leadership', () => {
@@ -103,8 +103,8 @@ describe('callback-discipline', () => {
     ],
   ] satisfies [string, RegExp, (a: StoryProcess, story: Story) => void][])(
     'fails when %s',
-    (_what, message, tell) => {
-      expect(() => judge(callbackDiscipline, alone(tell))).toThrow(message)
+    (_what, message, emit) => {
+      expect(() => judge(callbackDiscipline, alone(emit))).toThrow(message)
     },
   )
 })

@@ -6,7 +6,7 @@ import { judge, raft, type Story, type StoryProcess } from './testing/story.ts'
 const voteReply = raft({ type: 'vote-reply', term: 4, granted: true })
 const vote = raft({ type: 'vote', term: 4, lastIndex: 0, lastTerm: 0, transfer: false })
 const ack = (matchIndex: number) => raft({ type: 'append-reply', term: 4, accepted: true, matchIndex })
-const alone = (tell: (a: StoryProcess) => void) => (story: Story) => tell(story.process('a'))
+const alone = (emit: (a: StoryProcess) => void) => (story: Story) => emit(story.process('a'))
 
 describe('durable-before-told', () => {
   it('holds when every record is durable before its message', () => {
@@ -70,8 +70,8 @@ describe('durable-before-told', () => {
     ],
   ] satisfies [string, RegExp, (a: StoryProcess) => void][])(
     'fails for %s told too early',
-    (_what, message, tell) => {
-      expect(() => judge(durableBeforeTold, alone(tell))).toThrow(message)
+    (_what, message, emit) => {
+      expect(() => judge(durableBeforeTold, alone(emit))).toThrow(message)
     },
   )
 })

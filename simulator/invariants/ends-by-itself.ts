@@ -54,11 +54,11 @@ class EndsByItself implements Checker {
     }
     if (event.type === 'lost') this.#endings.delete(event.attempt)
     for (const leadership of this.#context.leaderships()) {
-      if (leadership.process === event.process) this.#look(event, leadership)
+      if (leadership.process === event.process) this.#poll(event, leadership)
     }
   }
 
-  #look(event: HistoryEvent, leadership: LiveLeadership): void {
+  #poll(event: HistoryEvent, leadership: LiveLeadership): void {
     const { at } = event
     const ending = this.#of(leadership.attempt)
     // The process may be paused now, or its clocks may have changed, so everything is measured again.

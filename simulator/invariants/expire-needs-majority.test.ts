@@ -46,7 +46,7 @@ describe('expire-needs-majority', () => {
     ['two, one of an older epoch', withdrawnBy({ b: 3, c: 2 }), /of 3 voters b withdrew/],
     ['two, one of whom is no voter', withdrawnBy({ b: 3, x: 3 }), /of 3 voters b withdrew/],
     ['two that are not durable', withdrawnBy({ b: 3, c: 3 }, false), /of 3 voters nobody withdrew/],
-  ])('fails with %s', (_what, tell, message) => {
-    expect(() => judge(expireNeedsMajority, tell)).toThrow(message)
+  ])('fails with %s', (_what, emit, message) => {
+    expect(() => judge(expireNeedsMajority, emit)).toThrow(message)
   })
 })

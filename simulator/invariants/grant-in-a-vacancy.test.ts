@@ -3,7 +3,7 @@ import { grantInAVacancy } from './grant-in-a-vacancy.ts'
 import { batch, campaign, grant, LogStory, open, release } from './testing/log-story.ts'
 import { judge, type Story } from './testing/story.ts'
 
-const log = (tell: (log: LogStory) => void) => (story: Story) => tell(new LogStory(story.process('a')))
+const log = (emit: (log: LogStory) => void) => (story: Story) => emit(new LogStory(story.process('a')))
 
 describe('grant-in-a-vacancy', () => {
   it('holds for a grant after the release', () => {

@@ -6,7 +6,7 @@ import { judge, support, type Story, type StoryProcess } from './testing/story.t
 const ack = (epoch: number) =>
   support({ type: 'keepalive-ack', session: 'x', epoch, sequence: 9, voter: 'a', voterIncarnation: 1 })
 const answer = support({ type: 'withdraw-answer', session: 'x', epoch: 3, voter: 'a' })
-const alone = (tell: (a: StoryProcess) => void) => (story: Story) => tell(story.process('a'))
+const alone = (emit: (a: StoryProcess) => void) => (story: Story) => emit(story.process('a'))
 
 describe('no-support-after-withdrawal', () => {
   it('holds for acknowledgements before it, of a later epoch, and after a crash that lost an unreported one', () => {
@@ -58,8 +58,8 @@ describe('no-support-after-withdrawal', () => {
         a.sends('b', ack(3))
       },
     ],
-  ] satisfies [string, (a: StoryProcess) => void][])('fails for an acknowledgement %s', (_what, tell) => {
-    expect(() => judge(noSupportAfterWithdrawal, alone(tell))).toThrow(
+  ] satisfies [string, (a: StoryProcess) => void][])('fails for an acknowledgement %s', (_what, emit) => {
+    expect(() => judge(noSupportAfterWithdrawal, alone(emit))).toThrow(
       /a \(run \d\) acknowledges keepalive 9 of x in epoch \d at 0, and withdrew epoch 3 before/,
     )
   })

@@ -8,7 +8,7 @@ const vacant: ObservedState = { is: 'vacant' }
 const led = (token: bigint, id = 'x', metadata = {}): ObservedState => ({ is: 'led', id, token, metadata })
 
 /** In the log: x leads with 3, changes its metadata, releases, and leads again with 7. */
-const told =
+const reported =
   (...states: readonly ObservedState[]) =>
   (story: Story) => {
     const a = story.process('a')
@@ -29,23 +29,27 @@ function writeLog(a: StoryProcess): void {
 
 describe('observer-order', () => {
   it('holds for all states, for some of them, and for a repeated state', () => {
-    expect(judge(observerOrder, told(vacant, led(3n), led(3n, 'x', { v: '2' }), vacant, led(7n)))).toBe(5)
-    expect(judge(observerOrder, told(led(3n), led(3n), led(7n)))).toBe(3)
-    expect(judge(observerOrder, told(led(3n), { is: 'unknown', reason: 'cut off' }, vacant))).toBe(2)
+    expect(judge(observerOrder, reported(vacant, led(3n), led(3n, 'x', { v: '2' }), vacant, led(7n)))).toBe(5)
+    expect(judge(observerOrder, reported(led(3n), led(3n), led(7n)))).toBe(3)
+    expect(judge(observerOrder, reported(led(3n), { is: 'unknown', reason: 'cut off' }, vacant))).toBe(2)
   })
 
   it.each([
     [
       'a token that goes back',
-      told(led(7n), led(3n)),
+      reported(led(7n), led(3n)),
       /observer 1 of 'billing' at a is told: led by x with 3 .*, at 0/,
     ],
-    ['metadata that go back', told(led(3n, 'x', { v: '2' }), led(3n)), /before: led by x with 3 \{"v":"2"\}/],
-    ['a vacancy that is over', told(led(7n), vacant), /is told: vacant/],
-    ['another leader', told(led(3n, 'y')), /is told: led by y with 3/],
-    ['a leader that nobody granted', told(led(4n)), /is told: led by x with 4/],
-  ])('fails for %s', (_what, tell, message) => {
-    expect(() => judge(observerOrder, tell)).toThrow(message)
+    [
+      'metadata that go back',
+      reported(led(3n, 'x', { v: '2' }), led(3n)),
+      /before: led by x with 3 \{"v":"2"\}/,
+    ],
+    ['a vacancy that is over', reported(led(7n), vacant), /is told: vacant/],
+    ['another leader', reported(led(3n, 'y')), /is told: led by y with 3/],
+    ['a leader that nobody granted', reported(led(4n)), /is told: led by x with 4/],
+  ])('fails for %s', (_what, emit, message) => {
+    expect(() => judge(observerOrder, emit)).toThrow(message)
   })
 
   it('allows each observer to be at another index of the log', () => {

@@ -41,21 +41,21 @@ class ObserverOrder implements Checker {
       }
       if (effect.type === 'freed') this.#of(effect.grant.election).push('vacant')
     }
-    if (event.type === 'observed') this.#told(event)
+    if (event.type === 'observed') this.#reported(event)
   }
 
-  #told({ observer, process, election, state, at }: Extract<HistoryEvent, { type: 'observed' }>): void {
+  #reported({ observer, process, election, state, at }: Extract<HistoryEvent, { type: 'observed' }>): void {
     if (state.is === 'unknown') return
     this.evaluations += 1
     const states = this.#of(election)
     const before = this.#places.get(observer) ?? 0
     let place = before
-    while (place < states.length && !isTold(states[place], state)) place += 1
+    while (place < states.length && !isReported(states[place], state)) place += 1
     ensure(place < states.length, () => {
-      const told = show(state.is === 'vacant' ? 'vacant' : state)
+      const reported = show(state.is === 'vacant' ? 'vacant' : state)
       const since = show(states[before])
       const newest = show(states.at(-1))
-      return `observer ${observer} of '${election}' at ${process} is told: ${told}, at ${at}; before: ${since}, newest: ${newest}`
+      return `observer ${observer} of '${election}' at ${process} is told: ${reported}, at ${at}; before: ${since}, newest: ${newest}`
     })
     this.#places.set(observer, place)
   }
@@ -67,10 +67,13 @@ class ObserverOrder implements Checker {
   }
 }
 
-function isTold(one: State | undefined, told: Told): boolean {
-  if (one === undefined || one === 'vacant') return one === told.is
+function isReported(one: State | undefined, reported: Told): boolean {
+  if (one === undefined || one === 'vacant') return one === reported.is
   return (
-    told.is === 'led' && one.token === told.token && one.id === told.id && same(one.metadata, told.metadata)
+    reported.is === 'led' &&
+    one.token === reported.token &&
+    one.id === reported.id &&
+    same(one.metadata, reported.metadata)
   )
 }
 

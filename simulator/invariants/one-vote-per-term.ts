@@ -27,7 +27,7 @@ class OneVotePerTerm implements Checker {
   observe(event: HistoryEvent): void {
     switch (event.type) {
       case 'sent':
-        return this.#told(event)
+        return this.#reported(event)
       case 'appended':
         for (const record of event.records) {
           if (record.type !== 'hard-state' || record.votedFor === null) continue
@@ -57,7 +57,7 @@ class OneVotePerTerm implements Checker {
     }
   }
 
-  #told(event: Extract<HistoryEvent, { type: 'sent' }>): void {
+  #reported(event: Extract<HistoryEvent, { type: 'sent' }>): void {
     if (event.message.kind !== 'raft') return
     const { message } = event.message
     if (message.type === 'vote') this.#cast(event, message.term, event.process)

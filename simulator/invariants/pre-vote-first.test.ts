@@ -5,7 +5,7 @@ import { judge, raft, type Story, type StoryProcess } from './testing/story.ts'
 const grant = (term: number, granted = true) => raft({ type: 'pre-vote-reply', term, granted })
 const vote = (term: number, transfer = false) =>
   raft({ type: 'vote', term, lastIndex: 1, lastTerm: 1, transfer })
-const alone = (tell: (a: StoryProcess) => void) => (story: Story) => tell(story.process('a'))
+const alone = (emit: (a: StoryProcess) => void) => (story: Story) => emit(story.process('a'))
 
 describe('pre-vote-first', () => {
   it('holds if a majority, including the candidate, granted the pre-vote for this term, in any round', () => {
@@ -71,8 +71,8 @@ describe('pre-vote-first', () => {
         a.sends('b', vote(2))
       },
     ],
-  ] satisfies [string, (a: StoryProcess) => void][])('fails when %s', (_what, tell) => {
-    expect(() => judge(preVoteFirst, alone(tell), { voters: ['a', 'b', 'c', 'd', 'e'] })).toThrow(
+  ] satisfies [string, (a: StoryProcess) => void][])('fails when %s', (_what, emit) => {
+    expect(() => judge(preVoteFirst, alone(emit), { voters: ['a', 'b', 'c', 'd', 'e'] })).toThrow(
       /asks for votes in term \d at 0; of 5 voters only a/,
     )
   })

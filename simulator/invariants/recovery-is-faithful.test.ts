@@ -59,9 +59,9 @@ describe('recovery-is-faithful', () => {
   })
 
   it('accepts that a damaged folder is refused, and fails for an undamaged one', () => {
-    const refusing = (tell: (a: StoryProcess) => void) => (story: Story) => {
+    const refusing = (emit: (a: StoryProcess) => void) => (story: Story) => {
       const a = story.process('a')
-      tell(a)
+      emit(a)
       a.happens({ type: 'refused', code: 'DATA_CORRUPT' })
     }
     expect(

@@ -58,8 +58,8 @@ class RecoveryIsFaithful implements Checker {
 /** Returns what is wrong, or null. */
 function difference(kept: Folder, found: Folder): string | null {
   if (found.term !== kept.term || found.votedFor !== kept.votedFor) {
-    const told = `a vote for ${kept.votedFor} in term ${kept.term}`
-    return `it had ${told} on its disk, and finds one for ${found.votedFor} in ${found.term}`
+    const reported = `a vote for ${kept.votedFor} in term ${kept.term}`
+    return `it had ${reported} on its disk, and finds one for ${found.votedFor} in ${found.term}`
   }
   if (found.terms.length !== kept.terms.length) {
     return `it had ${kept.terms.length} entries on its disk, and finds ${found.terms.length}`

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { resignHonoured } from './resign-honoured.ts'
 import { judge, type Story, type StoryAttempt } from './testing/story.ts'
 
-const leading = (tell: (leadership: StoryAttempt) => void) => (story: Story) =>
-  tell(story.process('a').isElected(5n))
+const leading = (emit: (leadership: StoryAttempt) => void) => (story: Story) =>
+  emit(story.process('a').isElected(5n))
 
 describe('resign-honoured', () => {
   it('holds for a loss before the answer that stays', () => {

@@ -15,9 +15,9 @@ function hears(a: StoryProcess): void {
   a.sends('b', echo(1))
 }
 
-const alone = (tell: (a: StoryProcess, story: Story) => void) => (story: Story) => {
+const alone = (emit: (a: StoryProcess, story: Story) => void) => (story: Story) => {
   const a = story.process('a')
-  tell(a, story)
+  emit(a, story)
 }
 
 describe('sticky-voters', () => {
@@ -122,8 +122,8 @@ describe('sticky-voters', () => {
         a.sends('b', beat(3))
       },
     ],
-  ] satisfies [string, (a: StoryProcess, story: Story) => void][])('asks nothing of %s', (_what, tell) => {
-    expect(judge(stickyVoters, alone(tell))).toBeGreaterThan(0)
+  ] satisfies [string, (a: StoryProcess, story: Story) => void][])('asks nothing of %s', (_what, emit) => {
+    expect(judge(stickyVoters, alone(emit))).toBeGreaterThan(0)
   })
 
   it.each([
@@ -175,8 +175,8 @@ describe('sticky-voters', () => {
     ],
   ] satisfies [string, RegExp, (a: StoryProcess, story: Story) => void][])(
     'fails when %s',
-    (_what, message, tell) => {
-      expect(() => judge(stickyVoters, alone(tell))).toThrow(message)
+    (_what, message, emit) => {
+      expect(() => judge(stickyVoters, alone(emit))).toThrow(message)
     },
   )
 })

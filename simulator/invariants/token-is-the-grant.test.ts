@@ -24,8 +24,8 @@ describe('token-is-the-grant', () => {
       electedWith(0n, { exclusivity: 'token' }),
       /exclusivity 'token'; the election has 'time'/,
     ],
-  ])('fails for %s', (_what, tell, message) => {
-    expect(() => judge(tokenIsTheGrant, tell)).toThrow(message)
+  ])('fails for %s', (_what, emit, message) => {
+    expect(() => judge(tokenIsTheGrant, emit)).toThrow(message)
   })
 
   it('fails for a grant that was not committed when its win was reported', () => {

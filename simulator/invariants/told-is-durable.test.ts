@@ -36,7 +36,7 @@ describe('told-is-durable', () => {
 
   it('fails for votes, withdrawals and reopenings that are being written', () => {
     const withdrawal = { session: 'b~1', epoch: 2 }
-    const told = [
+    const reported = [
       [voteFor('b', 4), grantedTo('b', 4)],
       [
         { type: 'withdrawal', withdrawal },
@@ -47,7 +47,7 @@ describe('told-is-durable', () => {
         { type: 'open-reply', ...withdrawal, is: 'open' },
       ],
     ] as const
-    for (const [record, message] of told) {
+    for (const [record, message] of reported) {
       const early = (story: Story): void => {
         const a = story.process('a')
         const batch = a.appends(bullyWrote(record))

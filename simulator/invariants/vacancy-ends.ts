@@ -57,12 +57,12 @@ class VacancyEnds implements Checker {
         const campaign = this.#campaigns.begins(event)
         const race = this.#race(campaign.election)
         race.waiting.set(event.attempt, campaign)
-        return this.#look(race, event.at)
+        return this.#poll(race, event.at)
       }
       case 'not-elected': {
         const race = this.#race(this.#campaigns.of(event.attempt).election)
         race.waiting.delete(event.attempt)
-        return this.#look(race, event.at)
+        return this.#poll(race, event.at)
       }
       case 'elected': {
         const campaign = this.#campaigns.of(event.attempt)
@@ -70,12 +70,12 @@ class VacancyEnds implements Checker {
         this.#judge(campaign.election, race, event.at)
         race.waiting.delete(event.attempt)
         race.leading.set(event.attempt, campaign)
-        return this.#look(race, event.at)
+        return this.#poll(race, event.at)
       }
       case 'lost': {
         const race = this.#race(this.#campaigns.of(event.attempt).election)
         race.leading.delete(event.attempt)
-        return this.#look(race, event.at)
+        return this.#poll(race, event.at)
       }
       case 'crashed':
       case 'stopped':
@@ -83,11 +83,11 @@ class VacancyEnds implements Checker {
           for (const group of [race.waiting, race.leading]) {
             for (const [attempt, { process }] of group) if (process === event.process) group.delete(attempt)
           }
-          this.#look(race, event.at)
+          this.#poll(race, event.at)
         }
         return
       case 'healed':
-        for (const race of this.#races.values()) this.#look(race, event.at)
+        for (const race of this.#races.values()) this.#poll(race, event.at)
         return
       case 'ended':
         for (const [election, race] of this.#races) this.#judge(election, race, event.at)
@@ -109,7 +109,7 @@ class VacancyEnds implements Checker {
     })
   }
 
-  #look(race: Race, at: number): void {
+  #poll(race: Race, at: number): void {
     const isVacant = race.leading.size === 0 && this.#isAwaited(race)
     if (!isVacant) race.vacantSince = null
     else race.vacantSince ??= at

@@ -6,7 +6,7 @@ import { withdrawalBeforeAnswer } from './withdrawal-before-answer.ts'
 const answer = support({ type: 'withdraw-answer', session: 'x', epoch: 3, voter: 'a' })
 const refusal = (reason: 'withdrawn' | 'closed') =>
   support({ type: 'keepalive-refusal', session: 'x', epoch: 2, voter: 'a', reason })
-const alone = (tell: (a: StoryProcess) => void) => (story: Story) => tell(story.process('a'))
+const alone = (emit: (a: StoryProcess) => void) => (story: Story) => emit(story.process('a'))
 
 describe('withdrawal-before-answer', () => {
   it('holds if the record is durable, and requires nothing for other refusals', () => {

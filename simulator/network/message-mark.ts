@@ -51,9 +51,9 @@ const counters = ['sequence', 'ballot', 'tie', 'epoch', 'tag', 'round', 'note', 
 
 function markOfLetter(letter: EngineRequest | EngineReply | undefined): number {
   if (letter === undefined) return 0
-  const said: object = letter.type === 'peer' ? letter.message : letter
+  const output: object = letter.type === 'peer' ? letter.message : letter
   const counted = counters.reduce((sum, name) => {
-    const value: unknown = name in said ? (said as Record<string, unknown>)[name] : 0
+    const value: unknown = name in output ? (output as Record<string, unknown>)[name] : 0
     return typeof value === 'number' ? sum * 31 + value : sum
   }, 0)
   return letter.type.length * 8 + (counted % 1_000_003) * 64

@@ -62,7 +62,9 @@ function send({ world, near, a }: Line, count: number): void {
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 const heard = ({ world }: Line): number[] =>
-  world.told.filter((told) => told.includes('b hears')).map((told) => Number(told.split(' ').at(-1)))
+  world.told
+    .filter((reported) => reported.includes('b hears'))
+    .map((reported) => Number(reported.split(' ').at(-1)))
 const struck = ({ world }: Line, fault: string): number => world.struck.get(fault) ?? 0
 const weather = ({ world }: Line, quality: Partial<RouteQuality>): void => {
   const route = world.network.route('a', 'b')
@@ -196,7 +198,7 @@ test('a machine without power neither ends nor refuses connections', async () =>
   send(one, 1)
   dial(one, 'b')
   await one.world.pass(1500)
-  expect(one.world.told.filter((told) => !told.includes('hears'))).toEqual([])
+  expect(one.world.told.filter((reported) => !reported.includes('hears'))).toEqual([])
   // After its restart the kernel does not know the connection.
   one.b.up = true
   send(one, 1)
@@ -213,7 +215,7 @@ test('a connection request gets no answer if either direction is cut', async () 
     one.world.network.route(from, to).cut()
     dial(one, 'b')
     await one.world.pass(5000)
-    expect(one.world.told.filter((told) => told.includes('dial'))).toEqual([])
+    expect(one.world.told.filter((reported) => reported.includes('dial'))).toEqual([])
   }
 })
 

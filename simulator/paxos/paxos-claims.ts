@@ -81,7 +81,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     if (reply.type !== 'promise' && reply.type !== 'accepted') return
     const { instance, ballot, type } = reply
     const history = this.#acceptors[place] as AcceptorHistory
-    const { given, told } = history
+    const { given, told: reported } = history
     if (type === 'accepted') this.#remembers(place, history, { session, reply, disk })
     const ceiling = disk?.ceiling ?? 0
     this.ensure(ceiling >= ballot, 'ceiling-before-promise', () => {
@@ -94,7 +94,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
       return `acceptor ${place + 1} gives ballot ${ballot} of ${instance} to ${session}, and gave it to ${before} before`
     })
     ballots.set(ballot, session)
-    told.set(instance, Math.max(told.get(instance) ?? 0, ballot))
+    reported.set(instance, Math.max(reported.get(instance) ?? 0, ballot))
   }
 
   /** Reported promises of earlier runs still count. Promises that were only decided may be forgotten. */

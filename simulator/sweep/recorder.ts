@@ -11,7 +11,7 @@ import type { World } from '../world/world.ts'
 import { lineOfAction } from './event-line.ts'
 
 const RECORDED_MS = 20_000
-const LOOK_MS = 20
+const POLL_MS = 20
 /** Older messages are dropped when there are so many. */
 const MESSAGES_MAX = 50_000
 
@@ -55,14 +55,14 @@ class Recorder {
 
   add(event: HistoryEvent, world: World): void {
     this.#world = world
-    if (event.at >= this.#lookAtMs) this.#look(event.at, world)
+    if (event.at >= this.#lookAtMs) this.#poll(event.at, world)
     if (event.type === 'sent') this.#sent(event.at, event.process, event.to, event.message)
     else if (event.type === 'received') this.#received(event.at, event.from, event.process, event.message)
   }
 
-  #look(atMs: number, world: World): void {
+  #poll(atMs: number, world: World): void {
     const at = tenths(atMs)
-    this.#lookAtMs = at + LOOK_MS
+    this.#lookAtMs = at + POLL_MS
     const places = [...this.#names.entries()]
     const leading = [...world.leaderships()].filter((leadership) => leadership.isValid())
     this.#leaderships.look(
@@ -128,7 +128,7 @@ class Recorder {
   recording(finding: Recording['finding']): Recording {
     const fromMs = Math.max(0, finding.atMs - RECORDED_MS)
     this.#forgetUntil(fromMs)
-    if (this.#world !== undefined) this.#look(finding.atMs, this.#world)
+    if (this.#world !== undefined) this.#poll(finding.atMs, this.#world)
     const isRecorded = ({ toMs }: { readonly toMs: number }): boolean => toMs >= fromMs
     const leaderships = this.#leaderships.all.filter(isRecorded)
     // Elections are independent. The page shows the one that the violation names, or the latest.

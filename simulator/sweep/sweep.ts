@@ -26,18 +26,18 @@ export async function sweep(options: SweepOptions): Promise<void> {
   const { workers, firstSeed, seeds, signal } = options
   const finished = new Map<bigint, SeedSummary>()
   let next = firstSeed
-  let told = firstSeed
+  let reported = firstSeed
   let end = seeds === null ? null : firstSeed + BigInt(seeds)
   const take = (): bigint | null => {
     if (signal.aborted || (end !== null && next >= end) || !options.mayStart()) return null
     next += 1n
     return next - 1n
   }
-  const tell = (): void => {
-    for (let summary = finished.get(told); summary !== undefined; summary = finished.get(told)) {
-      finished.delete(told)
-      if (end !== null && told >= end) return
-      told += 1n
+  const emit = (): void => {
+    for (let summary = finished.get(reported); summary !== undefined; summary = finished.get(reported)) {
+      finished.delete(reported)
+      if (end !== null && reported >= end) return
+      reported += 1n
       options.done(summary)
     }
   }
@@ -47,7 +47,7 @@ export async function sweep(options: SweepOptions): Promise<void> {
       if (summary === null) return
       finished.set(seed, summary)
       if (summary.violations.length > 0 && (end === null || seed + 1n < end)) end = seed + 1n
-      tell()
+      emit()
     }
   }
   await Promise.all(workers.map(work))

@@ -4,18 +4,18 @@ import { drainMicrotasks, inMacrotasks } from './microtasks.ts'
 
 test('one call runs every microtask, and those that they queue', async () => {
   expect(drainMicrotasks).toBeDefined()
-  const told: string[] = []
+  const reported: string[] = []
   await inMacrotasks(() => {
     const nested = async (depth: number): Promise<void> => {
       await Promise.resolve()
-      told.push(`depth ${depth}`)
+      reported.push(`depth ${depth}`)
       if (depth < 3) await nested(depth + 1)
     }
-    void nested(1).then(() => told.push('all'))
-    queueMicrotask(() => told.push('queued'))
-    expect(told).toEqual([])
+    void nested(1).then(() => reported.push('all'))
+    queueMicrotask(() => reported.push('queued'))
+    expect(reported).toEqual([])
     drainMicrotasks?.()
-    expect(told).toEqual(['depth 1', 'queued', 'depth 2', 'depth 3', 'all'])
+    expect(reported).toEqual(['depth 1', 'queued', 'depth 2', 'depth 3', 'all'])
     return true
   })
 })

@@ -41,10 +41,10 @@ export class ProcessClock implements Clock {
   }
 
   /** Readings inside `look` neither count as calls nor cause faults. */
-  inspect<T>(look: () => T): T {
+  inspect<T>(check: () => T): T {
     this.#inspected = true
     try {
-      return look()
+      return check()
     } finally {
       this.#inspected = false
     }

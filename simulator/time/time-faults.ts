@@ -14,7 +14,7 @@ export interface ClockOwner {
   readonly process: Incarnation | null
   /** Counts and reports a fault. */
   did(fault: string): void
-  tell(told: Told): void
+  tell(reported: Told): void
 }
 
 export class TimeFaults {

@@ -48,11 +48,11 @@ export interface Seams {
   readonly chance: Stream
   readonly tap: TransportTap
   readonly wholeLog: WholeLog
-  tell(told: Told): void
+  tell(reported: Told): void
 }
 
 export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
-  const { plan, machine, tell, wholeLog } = seams
+  const { plan, machine, tell: emit, wholeLog } = seams
   const { timing, tokenBase } = plan
   const logBytesMax = seams.isOlder ? OLDER_LOG_BYTES_MAX : plan.logBytesMax
   const peers = Object.fromEntries(peersOf(plan).map((name) => [name, name]))
@@ -62,12 +62,12 @@ export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
       const tap: PeerTap = {
         committed: (entries) => {
           wholeLog.learned(entries)
-          tell({ type: 'committed', entries })
+          emit({ type: 'committed', entries })
         },
         restored: (index, applied) =>
-          tell({ type: 'committed', entries: wholeLog.broughtBy(index, applied) }),
-        led: (term) => tell({ type: 'led', term }),
-        steppedDown: (term) => tell({ type: 'stepped-down', term }),
+          emit({ type: 'committed', entries: wholeLog.broughtBy(index, applied) }),
+        led: (term) => emit({ type: 'led', term }),
+        steppedDown: (term) => emit({ type: 'stepped-down', term }),
       }
       if (plan.expect !== undefined) return discovering(seams, plan.expect, tap, env)
       return new RaftDriver(
@@ -130,12 +130,12 @@ export function peersOf({ processes }: Plan): string[] {
 }
 
 function engineTap<Request extends EngineRequest, Reply extends EngineReply>(
-  tell: (told: Told) => void,
+  emit: (reported: Told) => void,
 ): EngineTap<Request, Reply> {
   return {
-    asked: (from, request) => tell({ type: 'asked', from, request }),
-    answers: (to, reply) => tell({ type: 'answers', to, reply }),
-    asks: (to, request) => tell({ type: 'asks', to, request }),
+    asked: (from, request) => emit({ type: 'asked', from, request }),
+    answers: (to, reply) => emit({ type: 'answers', to, reply }),
+    asks: (to, request) => emit({ type: 'asks', to, request }),
   }
 }
 

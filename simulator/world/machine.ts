@@ -249,9 +249,9 @@ export class Machine implements Host, DiskOwner, ClockOwner {
     this.tell({ type: 'fault', fault })
   }
 
-  tell(told: Told): void {
+  tell(reported: Told): void {
     const process = this.#process
-    if (process?.alive !== true && told.type !== 'fault') return
-    this.#options.judge.tell(this.#options.scheduler.now, this.name, process?.run ?? 0, told)
+    if (process?.alive !== true && reported.type !== 'fault') return
+    this.#options.judge.tell(this.#options.scheduler.now, this.name, process?.run ?? 0, reported)
   }
 }

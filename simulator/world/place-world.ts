@@ -9,7 +9,7 @@ import type { Stream } from '../plan/random-streams.ts'
 
 /** What a simulated candidate may call in its world. */
 export interface PlaceWorld {
-  tell(told: Told): void
+  tell(reported: Told): void
   /** Returns a number that is unique in the simulation. */
   nextAttempt(): number
   nextObserver(): number

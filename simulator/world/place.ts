@@ -83,7 +83,7 @@ export class Place {
     this.#election.lead(work, { signal: stop.signal, onError }).then(
       (value) => {
         if (value === undefined && !this.#rests && this.#attempt === attempt && !stop.signal.aborted) {
-          this.#tell({ type: 'failed', during: 'lead()', error: 'it resolved without a result of the work' })
+          this.#emit({ type: 'failed', during: 'lead()', error: 'it resolved without a result of the work' })
         }
         ended('DONE')
       },
@@ -115,7 +115,7 @@ export class Place {
     const attempt = this.#attempt
     if (attempt === null) return
     if (this.#held === null && attempt.number !== null)
-      this.#tell({ type: 'cancel', attempt: attempt.number })
+      this.#emit({ type: 'cancel', attempt: attempt.number })
     this.#options.world.tally('cancel')
     attempt.stop.abort(new Error('the application thought better of it'))
   }
@@ -169,7 +169,7 @@ export class Place {
     this.#attempt = null
     this.#held = null
     this.#observing = null
-    this.#tell({ type: 'close-election', election })
+    this.#emit({ type: 'close-election', election })
     reportEnd(this.#election.close(), { type: 'election-closed', election }, this.#options.world)
   }
 
@@ -211,7 +211,7 @@ export class Place {
     const { candidate, election, exclusivity } = this.#plan
     const attempt = this.#options.world.nextAttempt()
     this.#options.world.tally('campaign')
-    this.#tell({ type: 'campaign', attempt, candidate, election, exclusivity })
+    this.#emit({ type: 'campaign', attempt, candidate, election, exclusivity })
     return attempt
   }
 
@@ -236,7 +236,7 @@ export class Place {
   /** The campaign is over. `code` null: it was won, and the leadership is over as well. */
   #ended(attempt: number, code: string | null): void {
     if (!this.#options.process.alive) return
-    if (code !== null) this.#tell({ type: 'not-elected', attempt, code })
+    if (code !== null) this.#emit({ type: 'not-elected', attempt, code })
     if (this.#attempt?.number === attempt) this.#rest()
   }
 
@@ -258,17 +258,17 @@ export class Place {
   async #read(observer: number, signal: AbortSignal): Promise<void> {
     try {
       for await (const state of this.#election.observe({ signal })) {
-        this.#tell({ type: 'observed', observer, election: this.#plan.election, state: observed(state) })
+        this.#emit({ type: 'observed', observer, election: this.#plan.election, state: observed(state) })
       }
     } catch (error) {
       if (codeOf(error) !== 'CLOSED') throw error
     } finally {
-      this.#tell({ type: 'unobserved', observer })
+      this.#emit({ type: 'unobserved', observer })
     }
   }
 
-  #tell(told: Told): void {
-    this.#options.world.tell(told)
+  #emit(reported: Told): void {
+    this.#options.world.tell(reported)
   }
 }
 

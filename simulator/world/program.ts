@@ -97,7 +97,7 @@ export class Program {
       (error: unknown) => {
         if (!process.alive || this.#stopping) return
         const code = error instanceof MandateError ? error.code : String(error)
-        this.#tell({ type: 'refused', code })
+        this.#emit({ type: 'refused', code })
         this.#options.over(code === 'DATA_CORRUPT' ? 'refused' : 'failed')
       },
     )
@@ -111,9 +111,9 @@ export class Program {
       place.end()
       candidates.add(this.#options.plan.places[index]?.candidate ?? '')
     }
-    for (const candidate of candidates) this.#tell({ type: 'close', candidate })
+    for (const candidate of candidates) this.#emit({ type: 'close', candidate })
     await this.backend.close()
-    for (const candidate of candidates) this.#tell({ type: 'closed', candidate })
+    for (const candidate of candidates) this.#emit({ type: 'closed', candidate })
   }
 
   #place(index: number, plan: PlacePlan): Place {
@@ -127,9 +127,9 @@ export class Program {
     const { process: name, run } = process
     const { wholeLog } = judge
     // Messages are the most frequent events, and nearly all of them are reported at once.
-    const act = (tell: () => void): void => {
-      if (process.isHalfWay) process.act(() => process.alive && tell())
-      else if (process.alive) tell()
+    const act = (emit: () => void): void => {
+      if (process.isHalfWay) process.act(() => process.alive && emit())
+      else if (process.alive) emit()
     }
     return {
       plan,
@@ -143,10 +143,10 @@ export class Program {
         disk &&
         storageOn(disk, process, {
           appended: (batch, records) =>
-            this.#tell({ type: 'appended', batch, records: wholeLog.restored(records) }),
-          durable: (batch) => this.#tell({ type: 'durable', batch }),
+            this.#emit({ type: 'appended', batch, records: wholeLog.restored(records) }),
+          durable: (batch) => this.#emit({ type: 'durable', batch }),
           recovered: (incarnation, records) =>
-            this.#tell({ type: 'recovered', incarnation, records: wholeLog.restored(records) }),
+            this.#emit({ type: 'recovered', incarnation, records: wholeLog.restored(records) }),
         }),
       tap: {
         sent: (to, message) => act(() => judge.sent(network.scheduler.now, name, run, to, message)),
@@ -156,20 +156,20 @@ export class Program {
             judge.received(network.scheduler.now, name, run, from, message)
           }),
         rejected: () => tally('peer turned away'),
-        refused: (peer) => this.#tell({ type: 'evidence', against: peer }),
+        refused: (peer) => this.#emit({ type: 'evidence', against: peer }),
       },
       wholeLog,
-      tell: (told) => this.#tell(told),
+      tell: (reported) => this.#emit(reported),
     }
   }
 
   #failed({ during, error }: BackgroundFailure): void {
-    if (neverDuring.test(during)) this.#tell({ type: 'failed', during, error })
+    if (neverDuring.test(during)) this.#emit({ type: 'failed', during, error })
     // The peer of this process has stopped for good. A supervisor would restart the program.
     if (during === 'writing the log' || during === 'a step of the protocol') this.#options.over('failed')
   }
 
-  #tell(told: Told): void {
-    this.#options.world.tell(told)
+  #emit(reported: Told): void {
+    this.#options.world.tell(reported)
   }
 }

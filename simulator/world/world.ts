@@ -201,7 +201,7 @@ export class World {
     this.network.unstick(names)
     for (const name of names) this.machines.get(name)?.heal()
     const sound = core.filter((name) => this.machines.get(name)?.ruined === false)
-    this.#tell({ type: 'healed', core: sound, forEver: mode === 'liveness' })
+    this.#emit({ type: 'healed', core: sound, forEver: mode === 'liveness' })
   }
 
   /** The newest start of this peer that every other peer has stored. */
@@ -221,17 +221,17 @@ export class World {
   // ---- what processes do --------------------------------------------------------------------------------------------
 
   #worldOf(process: Incarnation): PlaceWorld {
-    const tell = (told: Told): void => process.act(() => heard(told))
-    const heard = (told: Told): void => {
+    const emit = (reported: Told): void => process.act(() => heard(reported))
+    const heard = (reported: Told): void => {
       if (!process.alive) return
-      if (told.type === 'led') {
+      if (reported.type === 'led') {
         this.counts.raftElections++
         this.#chief = process.process
       }
-      this.judge.tell(this.scheduler.now, process.process, process.run, told)
+      this.judge.tell(this.scheduler.now, process.process, process.run, reported)
     }
     return {
-      tell,
+      tell: emit,
       nextAttempt: () => ++this.#attempts,
       nextObserver: () => ++this.#observers,
       leads: (leadership) =>
@@ -254,12 +254,12 @@ export class World {
       if (one.holder === process) this.#leaderships.delete(attempt)
   }
 
-  #tell(told: Told): void {
-    this.judge.tell(this.scheduler.now, '', 0, told)
+  #emit(reported: Told): void {
+    this.judge.tell(this.scheduler.now, '', 0, reported)
   }
 
   end(): void {
-    this.#tell({ type: 'ended' })
+    this.#emit({ type: 'ended' })
     this.judge.finish(this.scheduler.now)
   }
 

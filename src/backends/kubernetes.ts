@@ -15,7 +15,7 @@ import {
 import { checkedLabel } from './kubernetes/leader-label.ts'
 import type { KubernetesLease } from './kubernetes/lease-object.ts'
 import { lockFormats, type LockKind } from './kubernetes/lock-format.ts'
-import { kubernetesPresets, resolvePace, type KubernetesPreset } from './kubernetes/pace-options.ts'
+import { kubernetesPresets, resolveDurations, type KubernetesPreset } from './kubernetes/duration-options.ts'
 import { ServerStart } from './kubernetes/server-start.ts'
 import { warningOnce } from '../runtime/option-warnings.ts'
 import { defineStore } from '../runtime/define-store.ts'
@@ -120,9 +120,9 @@ const rules: OptionRules<KubernetesOptions> = {
  */
 export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
   const unknown = checkKnownOptions(options, rules)
-  const pace = resolvePace(options)
+  const durations = resolveDurations(options)
   const { kubeconfig, context, namespace, lease, lock = 'lease', scope, tokenBase = 0n } = options
-  const timing = storeTiming(options, pace.leaseMs)
+  const timing = storeTiming(options, durations.leaseMs)
   checkLease(timing.leaseMs, kubernetesCapabilities, timing)
   const common = backendOptions(options, timing)
   const clock = withBothNames(common.clock)
@@ -137,7 +137,7 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
     })
   const announce = announcing(options)
   const start = new ServerStart(clock)
-  const settings = { start, namespace, lease, lock, scope, timing, pace, tokenBase, announce }
+  const settings = { start, namespace, lease, lock, scope, timing, pace: durations, tokenBase, announce }
   let driver: KubernetesDriver | undefined
   const create = (env: BackendEnv): KubernetesDriver =>
     (driver = new KubernetesDriver(

@@ -394,15 +394,15 @@ onLinux('local on Linux', () => {
   })
 
   it('names the folder if its disk fills up after the session has opened', async () => {
-    const told: string[] = []
-    const backend = local({ folder, onBackgroundFailure: ({ error }) => told.push(String(error)) })
+    const reported: string[] = []
+    const backend = local({ folder, onBackgroundFailure: ({ error }) => reported.push(String(error)) })
     await createElection({ name: 'first', backend }).campaign()
     const [session = ''] = new Folder(folder).sessions()
     const draft = join(folder, 'sessions', session, 'record')
     symlinkSync('/dev/full', draft)
     const winning = createElection({ name: 'second', backend }).campaign()
     await expect
-      .poll(() => told[0], { timeout: 30_000 })
+      .poll(() => reported[0], { timeout: 30_000 })
       .toContain(`${folder} cannot be used: its disk is full`)
     rmSync(draft)
     expect((await winning).isValid()).toBe(true)

@@ -36,8 +36,8 @@ process.on('uncaughtException', (error: unknown) => {
   const lines = (error instanceof Error && error.stack !== undefined ? error.stack : readable(error)).split(
     '\n',
   )
-  const told = hideSecrets(lines.map(printable).join('\n  '))
-  process.stderr.write(`mandate: ${told}\nmandate: exit 125 is mandate's own: a defect\n`)
+  const message = hideSecrets(lines.map(printable).join('\n  '))
+  process.stderr.write(`mandate: ${message}\nmandate: exit 125 is mandate's own: a defect\n`)
   process.exit(125)
 })
 

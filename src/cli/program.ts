@@ -19,7 +19,7 @@ import { explain } from './diagnosis/explain.ts'
 import { separatorIndex, splitCommand } from './commands/run/separator.ts'
 import { helpLayout, terminalWidth, wrapExample, wrapText } from './terminal/help-layout.ts'
 import type { SignalInbox } from './terminal/signals.ts'
-import { printError, tell, writeFully } from './terminal/streams.ts'
+import { printError, printNotice, writeFully } from './terminal/streams.ts'
 import { commonSettings } from './config/common-settings.ts'
 import { keySettings } from './commands/tool-settings.ts'
 
@@ -68,7 +68,7 @@ async function dispatch(args: readonly string[], inbox: SignalInbox | undefined)
     const warn = (warning: string): void => {
       if (warnings.includes(warning)) return
       warnings.push(warning)
-      if (!campaigns) tell(warning)
+      if (!campaigns) printNotice(warning)
     }
     const found = [
       ...misspeltVariables(process.env, variables),

@@ -275,7 +275,7 @@ export interface Session {
    * `told` once, however many elections the session carries, and `CandidacyEvents.renewed` is no longer called. It is
    * called at most once. Renewals never go back in time, and include those that come with a win.
    */
-  onRenewed?(told: (renewal: Renewal) => void): void
+  onRenewed?(listener: (renewal: Renewal) => void): void
   /** Present if another process can release the session (`Backend.releaseSession`). */
   ticket?(): SessionTicket
   /** See `SessionDriver.releaseAtExit`. */

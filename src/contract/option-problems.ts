@@ -3,7 +3,7 @@ import { inspect } from 'node:util'
 import { MandateError } from '../errors.ts'
 import { joinProblems } from '../errors/nearest-name.ts'
 import { unknownOption, unknownOptions } from '../input/unknown-options.ts'
-import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../input/invalid-option.ts'
 
 /**
  * A check for an option's value, and a description of what it expects. The check is skipped for an absent option.
@@ -47,7 +47,7 @@ export function checkOptions<Options extends object>(
     // Do not show a string, which may be a connection string.
     add(
       'options',
-      typeof options === 'string' ? NOT_SHOWN : options,
+      typeof options === 'string' ? REDACTED : options,
       `an object with ${Object.keys(rules).join(', ')}`,
     )
   else {
@@ -55,7 +55,7 @@ export function checkOptions<Options extends object>(
     for (const [option, [isRight, expected, secret]] of Object.entries<OptionRule>(rules)) {
       const value = given[option]
       if (value !== undefined && !isRight(value as never))
-        add(option, secret && value !== '' ? NOT_SHOWN : value, expected)
+        add(option, secret && value !== '' ? REDACTED : value, expected)
     }
     const names = Object.keys(rules)
     // Report at most three, because a client that was passed instead of the options has dozens of fields.

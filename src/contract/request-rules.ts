@@ -6,7 +6,7 @@ import type {
   LeaseTiming,
   Metadata,
 } from './capabilities.ts'
-import { MandateError, shown } from '../errors.ts'
+import { MandateError, formatValue } from '../errors.ts'
 import { holderValidityMs } from '../lease/deadline.ts'
 
 /** The limit for election names, whatever the backend allows, because names appear in URLs, headers and file names. */
@@ -80,7 +80,7 @@ export function checkExclusivity(
 export function checkPriority(priority: unknown, option: string): asserts priority is number {
   if (Number.isInteger(priority) && Math.abs(priority as number) <= PRIORITY_MAX) return
   const expected = `an integer from -${PRIORITY_MAX} to ${PRIORITY_MAX}`
-  throw invalid(option, priority, `${option} is ${shown(priority)}; give ${expected}`, expected)
+  throw invalid(option, priority, `${option} is ${formatValue(priority)}; give ${expected}`, expected)
 }
 
 /** @throws INVALID_OPTIONS, LIMIT_EXCEEDED */
@@ -129,7 +129,7 @@ export function checkLease(
     throw invalid(
       'leaseMs',
       leaseMs,
-      `leaseMs is ${shown(leaseMs)}; this backend accepts ${expected}`,
+      `leaseMs is ${formatValue(leaseMs)}; this backend accepts ${expected}`,
       expected,
     )
   }

@@ -14,10 +14,10 @@ function scene() {
     },
   })
   const expired: string[] = []
-  const deadline = (name: string, atMs: number, lookEveryMs = Number.POSITIVE_INFINITY) => {
+  const deadline = (name: string, atMs: number, checkEveryMs = Number.POSITIVE_INFINITY) => {
     const entry: Deadline & { atMs: number } = {
       atMs: clock.monotonicMs() + atMs,
-      lookEveryMs,
+      lookEveryMs: checkEveryMs,
       remainingMs: () => Math.max(0, entry.atMs - clock.monotonicMs()),
       expire: () => {
         expired.push(`${name} at ${clock.trueMs()}`)

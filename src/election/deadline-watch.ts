@@ -54,10 +54,10 @@ export class DeadlineWatch {
       this.#timer.cancel()
     }
     this.#dueMs = dueMs
-    this.#timer = this.#clock.setTimer(delayMs, () => this.#look())
+    this.#timer = this.#clock.setTimer(delayMs, () => this.#check())
   }
 
-  #look(): void {
+  #check(): void {
     this.#timer = undefined
     let nextMs = Number.POSITIVE_INFINITY
     for (const deadline of this.#deadlines) {

@@ -20,7 +20,7 @@ export class DrainedCandidate {
 
   /** The first call starts watching the machine's drain marker. */
   isDrained(): boolean {
-    this.#unwatch ??= this.#drain.watch(() => this.#look())
+    this.#unwatch ??= this.#drain.watch(() => this.#check())
     this.#reportProblem()
     return this.#drain.isDrained
   }
@@ -50,7 +50,7 @@ export class DrainedCandidate {
     this.#unwatch = undefined
   }
 
-  #look(): void {
+  #check(): void {
     this.#reportProblem()
     if (this.#drain.isDrained) this.#entry?.giveWay()
     else this.#undrained()

@@ -7,7 +7,7 @@ import { isTransient } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { createElection } from './election.ts'
 import { encodeFailureReport, failureElectionName } from './failure-report.ts'
-import { SOUND_MS, type WorkListener } from './lead.ts'
+import { STABLE_AFTER_MS, type WorkListener } from './lead.ts'
 import type { ElectionSettings } from './options.ts'
 
 /** Fewer failures in a row are normal while a connection is being reopened. */
@@ -48,7 +48,8 @@ export class FailureReporter implements WorkListener {
 
   started(): void {
     this.#startedAtMs = this.#clock.monotonicMs()
-    if (this.#streak !== undefined) this.#recovery = this.#clock.setTimer(SOUND_MS, () => this.#clear())
+    if (this.#streak !== undefined)
+      this.#recovery = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
   }
 
   succeeded(): void {
@@ -61,7 +62,8 @@ export class FailureReporter implements WorkListener {
 
   failed(error: unknown): void {
     this.#recovery?.cancel()
-    if (this.#isClosed || this.#clock.monotonicMs() - this.#startedAtMs >= SOUND_MS) return this.#clear()
+    if (this.#isClosed || this.#clock.monotonicMs() - this.#startedAtMs >= STABLE_AFTER_MS)
+      return this.#clear()
     const streak = (this.#streak ??= this.#beginStreak())
     streak.metadata = encodeFailureReport(error, streak.since)
     if (++streak.failures === FAILURES_MIN) this.#publishing = this.#publish(streak, this.#publishing)
@@ -99,7 +101,7 @@ export class FailureReporter implements WorkListener {
         if (leadership === timed) continue
         timed = leadership
         timer?.cancel()
-        if (other !== undefined) timer = this.#clock.setTimer(SOUND_MS, () => this.#clear())
+        if (other !== undefined) timer = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
       }
     } catch {
       // The store has refused the election for good, which its candidate reports.

@@ -313,8 +313,8 @@ describe('an unhealthy candidate', () => {
   it('releases a win that arrives while it is unhealthy', async () => {
     const { arbiter, clock, patient, election } = scripted()
     const campaign = election.campaign()
-    const told: Leadership[] = []
-    void campaign.then((leadership) => told.push(leadership))
+    const reported: Leadership[] = []
+    void campaign.then((leadership) => reported.push(leadership))
     await clock.advanceAsync(0)
     const first = arbiter.candidacy
     let left = (_: 'left'): void => undefined
@@ -323,7 +323,7 @@ describe('an unhealthy candidate', () => {
     await clock.advanceAsync(300)
     first.win(1n)
     await clock.advanceAsync(0)
-    expect(told).toEqual([])
+    expect(reported).toEqual([])
     left('left')
     patient.healthy = true
     await clock.advanceAsync(500)

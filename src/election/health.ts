@@ -1,6 +1,6 @@
 import type { BackendEnv } from '../contract/backend.ts'
 import { unknownOption } from '../input/unknown-options.ts'
-import { MandateError, shown } from '../errors.ts'
+import { MandateError, formatValue } from '../errors.ts'
 import { afterCheck, unchecked, type Hysteresis } from './hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 import { invalidOption } from '../input/invalid-option.ts'
@@ -81,7 +81,7 @@ function withCheck({ isHealthy, ...rest }: { isHealthy: unknown; check?: unknown
     throw invalidOption(`${option}.check`, rest.check, 'either check or isHealthy')
   const check: HealthCheck = async (signal) => {
     const answer: unknown = await isHealthy(signal)
-    if (!answer) throw new Error(`isHealthy returned ${shown(answer)}`)
+    if (!answer) throw new Error(`isHealthy returned ${formatValue(answer)}`)
   }
   return { ...rest, check }
 }
@@ -167,27 +167,27 @@ export class HealthWatch {
   async #until(isDone: () => boolean, signal: AbortSignal): Promise<void> {
     if (isDone() || signal.aborted) return
     await new Promise<void>((resolve) => {
-      const look = (): void => {
+      const onChange = (): void => {
         if (!isDone() && !signal.aborted) return
-        this.#changed.delete(look)
-        signal.removeEventListener('abort', look)
+        this.#changed.delete(onChange)
+        signal.removeEventListener('abort', onChange)
         resolve()
       }
-      this.#changed.add(look)
-      signal.addEventListener('abort', look, { once: true })
+      this.#changed.add(onChange)
+      signal.addEventListener('abort', onChange, { once: true })
     })
   }
 
   /** Calls `unhealthy` once, as soon as the candidate is unhealthy. The returned function cancels this. */
   onceUnhealthy(unhealthy: () => void): () => void {
-    const look = (): void => {
+    const onChange = (): void => {
       if (this.isHealthy) return
-      this.#changed.delete(look)
+      this.#changed.delete(onChange)
       unhealthy()
     }
-    this.#changed.add(look)
-    look()
-    return () => void this.#changed.delete(look)
+    this.#changed.add(onChange)
+    onChange()
+    return () => void this.#changed.delete(onChange)
   }
 
   #begin(): void {
@@ -272,6 +272,6 @@ export class HealthWatch {
     if (failure !== undefined) this.#cause = failure.error
     if (this.#state.is === 'down' && before !== 'down')
       this.#env.report({ during: this.#during, activity: 'health-check', error: this.#cause })
-    for (const look of [...this.#changed]) look()
+    for (const onChange of [...this.#changed]) onChange()
   }
 }

@@ -9,7 +9,7 @@ import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { ElectionSettings } from './options.ts'
 import { leadOnce, type WorkPlan } from './run-work.ts'
-import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
+import { isMandateError, MandateError, messageOf, formatValue } from '../errors.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -18,7 +18,7 @@ const RETRY_MAX_MS = 30_000
 const RECONNECT_MAX_MS = 4000
 
 /** Work that has run for this long has recovered, so its next error is news even if it is the same. */
-export const SOUND_MS = 60_000
+export const STABLE_AFTER_MS = 60_000
 
 /** The longest delay that a timer supports. */
 const DRAIN_MAX_MS = 2 ** 31 - 1
@@ -76,7 +76,7 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
   const { drainMs = 0 } = options
   if (Number.isFinite(drainMs) && drainMs >= 0 && drainMs <= DRAIN_MAX_MS) return
   const expected = `0 to ${DRAIN_MAX_MS} ms`
-  throw new MandateError('INVALID_OPTIONS', `drainMs is ${shown(drainMs)}; give ${expected}`, {
+  throw new MandateError('INVALID_OPTIONS', `drainMs is ${formatValue(drainMs)}; give ${expected}`, {
     option: 'drainMs',
     value: drainMs,
     expected,
@@ -89,7 +89,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   let failures = 0
   let unreachable = 0
   let reported: string | undefined
-  const rest = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
+  const backOff = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
     pauseAtMost(env.clock, backOffMs(env.random, attempt, RETRY_FIRST_MS, maxMs), plan.stop)
   const reportUnlessRepeated = (error: unknown, fromCallback: boolean): void => {
     if (reported === messageOf(error)) return
@@ -101,7 +101,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
     const leadership = await campaignOrReport(context, plan.stop)
     if (leadership === undefined) {
       unreachable++
-      await rest(unreachable, RECONNECT_MAX_MS)
+      await backOff(unreachable, RECONNECT_MAX_MS)
       continue
     }
     unreachable = 0
@@ -111,7 +111,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
     if (result.is === 'error' || result.is === 'overran') plan.listener?.failed(result.error)
     else if (result.is === 'resigned' && !leadership.wasAskedToResign) plan.listener?.succeeded()
     else plan.listener?.interrupted()
-    if (env.clock.monotonicMs() - startedAtMs >= SOUND_MS) reported = undefined
+    if (env.clock.monotonicMs() - startedAtMs >= STABLE_AFTER_MS) reported = undefined
     switch (result.is) {
       case 'value':
         adviseOnResult(result.value, context.settings)
@@ -121,7 +121,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         break
       case 'resigned':
         failures = 0
-        await rest(1)
+        await backOff(1)
         break
       case 'stalled':
         failures = 0
@@ -134,7 +134,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         if ((await verdictOn(result.error, failures, plan, context.settings)) === 'stop') throw result.error
         if (plan.onError === undefined) reportUnlessRepeated(result.error, result.is === 'error')
         // Work that overran has already taken a whole lease.
-        if (result.is === 'error') await rest(failures)
+        if (result.is === 'error') await backOff(failures)
         break
       default:
         result satisfies never
@@ -154,7 +154,9 @@ async function verdictOn<T>(
   const verdict = given instanceof Object ? await orAborted(Promise.resolve(given), stop) : given
   // A callback that only logs may return anything, but a string was probably meant as a verdict.
   if (typeof verdict === 'string' && !['retry', 'stop'].includes(verdict)) {
-    settings.advise(`onError returned ${shown(verdict)}, so the work runs again: return 'stop' or 'retry'`)
+    settings.advise(
+      `onError returned ${formatValue(verdict)}, so the work runs again: return 'stop' or 'retry'`,
+    )
   }
   return verdict
 }

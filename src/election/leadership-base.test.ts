@@ -74,13 +74,13 @@ describe('the requests of a leadership', () => {
 describe('looking at a leadership without ending it', () => {
   it('shows the deadline to the simulator at once, and to jobs after a check has found it', async () => {
     const { clock, leadership } = await leading()
-    const look = () => ({ seemsValid: leadership.seemsValid(), wasFoundExpired: leadership.wasFoundExpired })
+    const check = () => ({ seemsValid: leadership.seemsValid(), wasFoundExpired: leadership.wasFoundExpired })
     clock.stall(leadership.remainingMs() - 1)
-    expect(look()).toEqual({ seemsValid: true, wasFoundExpired: false })
+    expect(check()).toEqual({ seemsValid: true, wasFoundExpired: false })
     clock.stall(1)
-    expect(look()).toEqual({ seemsValid: false, wasFoundExpired: false })
+    expect(check()).toEqual({ seemsValid: false, wasFoundExpired: false })
     leadership.isValid()
-    expect(look()).toEqual({ seemsValid: false, wasFoundExpired: true })
+    expect(check()).toEqual({ seemsValid: false, wasFoundExpired: true })
   })
 
   it('shows a resignation', async () => {

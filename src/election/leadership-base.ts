@@ -71,7 +71,7 @@ export interface Win {
   /** The deadline may be shared by all leaderships of a session. */
   readonly deadline: LiveDeadline
   /** If this is undefined, a handover request ends the leadership immediately. */
-  readonly onHandoverRequest: ((wish: HandoverRequest) => unknown) | undefined
+  readonly onHandoverRequest: ((request: HandoverRequest) => unknown) | undefined
 }
 
 /**

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import type { ElectionState } from './observe.ts'
-import { LeaderNews } from '../runtime/leader-updates.ts'
+import { LeaderUpdates } from '../runtime/leader-updates.ts'
 import { MandateError } from '../errors.ts'
 import { ScriptedArbiter, settle } from '../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../testing/test-cluster.ts'
@@ -88,7 +88,7 @@ describe('observe()', () => {
 
   it('yields unknown with a new cause if the store comes back with lower tokens', async () => {
     const { states, first, on } = await scripted().begin()
-    const news = new LeaderNews(on)
+    const news = new LeaderUpdates(on)
     news.led(leader(32n))
     await first
     news.unknown('cut')
@@ -99,7 +99,7 @@ describe('observe()', () => {
 
   it('yields unknown with a new cause if the store comes back and rejects the credentials', async () => {
     const { states, first, on } = await scripted().begin()
-    const news = new LeaderNews(on)
+    const news = new LeaderUpdates(on)
     news.unknown('cut')
     await first
     news.unknown(new MandateError('UNAUTHORIZED', 'wrong password', { reason: 'wrong password' }))

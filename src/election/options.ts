@@ -21,7 +21,7 @@ import { unknownOption, unknownOptions, type KeysOf } from '../input/unknown-opt
 import { DefaultCandidateId } from './candidate-id.ts'
 import { adviser, loggerOf } from './logger.ts'
 import type { ElectionLogger, NestStyleLogger } from './logger.ts'
-import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../input/invalid-option.ts'
 
 export interface ElectionOptions<G extends Guarantee = 'linearizable'> {
   /** The election's name: 1 to 253 bytes without control characters. Some backends are stricter. */
@@ -173,7 +173,7 @@ export function checkKeys<T, N extends string>(options: T, known: KeysOf<T, N>, 
   if (typeof options !== 'object' || options === null) {
     throw invalidOption(
       prefix === '' ? 'options' : prefix.slice(0, -1),
-      typeof options === 'string' ? NOT_SHOWN : options,
+      typeof options === 'string' ? REDACTED : options,
       'an object',
     )
   }
@@ -211,5 +211,5 @@ function checkBackend(backend: unknown): void {
   const isOne =
     typeof backend === 'object' && backend !== null && 'capabilities' in backend && 'share' in backend
   // The value is not shown, because it may be a database URL or a pool, which contains a password.
-  if (!isOne) throw invalidOption('backend', NOT_SHOWN, 'what raft(), memory() or another backend returned')
+  if (!isOne) throw invalidOption('backend', REDACTED, 'what raft(), memory() or another backend returned')
 }

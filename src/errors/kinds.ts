@@ -96,7 +96,7 @@ export const isTlsFailure = (kind: FailureKind | undefined): boolean => tlsFailu
 /**
  * The kinds that best explain why no peer serves a process, most informative first. The other peers may just be down.
  */
-const telling: readonly FailureKind[] = [
+const mostSpecific: readonly FailureKind[] = [
   'other-peer-list',
   'other-cluster-name',
   'peer-credentials',
@@ -106,5 +106,5 @@ const telling: readonly FailureKind[] = [
 /** Returns one kind that sums up an attempt that failed at every peer. */
 export function commonKind(problems: readonly Problem[]): FailureKind {
   const kinds = problems.map(({ kind }) => kind)
-  return telling.find((kind) => kinds.includes(kind)) ?? kinds.find(isTlsFailure) ?? 'unavailable'
+  return mostSpecific.find((kind) => kinds.includes(kind)) ?? kinds.find(isTlsFailure) ?? 'unavailable'
 }

@@ -6,13 +6,13 @@ const isTimeOut = (error: unknown): boolean =>
     (each) => (each as Error | undefined)?.name === 'TimeoutError',
   )
 
-export type InTurn = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
+export type Limited = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
 
 /**
  * Further requests are queued in order, until their turn comes or their signal aborts. If a request times out and no
  * other was answered in the meantime, the queued requests reject with the same error.
  */
-export function atMost(count: number): InTurn {
+export function atMost(count: number): Limited {
   const limiter = new Limiter(count, (signal) => signal?.reason)
   let answers = 0
   return async (signal, request) => {

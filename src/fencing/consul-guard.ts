@@ -29,7 +29,7 @@ import {
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
-import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
+import { REDACTED, invalidOption } from '../input/invalid-option.ts'
 
 export interface ConsulGuardOptions {
   /** The URL of a Consul agent. @default 'http://127.0.0.1:8500' */
@@ -91,9 +91,9 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
   const { prefix = '', layout = 'lock', tokenBase = 0n } = options
   checkLayout(layout, ['lock', 'key'])
   if (/^\/|\/$/.test(prefix))
-    throw invalidOption('prefix', NOT_SHOWN, "one without leading or trailing slashes, like the backend's")
+    throw invalidOption('prefix', REDACTED, "one without leading or trailing slashes, like the backend's")
   const api = new ConsulApi(transportOf(options))
-  const inTurn = atMost(CONCURRENT_MAX)
+  const limited = atMost(CONCURRENT_MAX)
   let { datacenter } = options
   const scopeNow = async (signal: AbortSignal | undefined): Promise<string> => {
     if (options.scope !== undefined) return options.scope
@@ -112,7 +112,7 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       if (!Array.isArray(writes) || !writes.every(isWrite))
         throw invalidOption(
           'writes',
-          NOT_SHOWN,
+          REDACTED,
           "a list such as [{ verb: 'set', key: 'a', value: 'text' }, { verb: 'delete', key: 'b' }]",
         )
       const operations = writes.map(operationOf)
@@ -124,10 +124,10 @@ export function consulGuard(options: ConsulGuardOptions = {}): ConsulGuard {
       const Key = keyOf(fence.election, { prefix, layout })
       // Deleting this key would free the election while this leader is still valid.
       if (writes.some(({ verb, key }) => (verb === 'delete-tree' ? Key.startsWith(key) : key === Key)))
-        throw invalidOption('key', NOT_SHOWN, `one that leaves the election's own key '${Key}' alone`)
+        throw invalidOption('key', REDACTED, `one that leaves the election's own key '${Key}' alone`)
       // All requests of a write share one slot. Otherwise `proclaim` could change the entry while the transaction is
       // queued.
-      return inTurn(signal, async (): Promise<ConsulWriteResult> => {
+      return limited(signal, async (): Promise<ConsulWriteResult> => {
         const expected = await scopeNow(signal)
         if (fence.scope !== expected) throw foreignScope(fence, expected, 'datacenter, prefix and scope')
         const call = { timeoutMs: REQUEST_MS, signal }
@@ -159,10 +159,10 @@ function transportOf(options: ConsulGuardOptions): ConsulTransport {
   const { url: given = 'http://127.0.0.1:8500', datacenter, namespace, fetch: send = fetch } = options
   const url = serverUrl(given)
   if (url === undefined)
-    throw invalidOption('url', NOT_SHOWN, 'one such as http://127.0.0.1:8500, without a path or a password')
+    throw invalidOption('url', REDACTED, 'one such as http://127.0.0.1:8500, without a path or a password')
   const token = consulToken(options.token)
   if (token !== undefined && !isConsulToken(token))
-    throw invalidOption('token', NOT_SHOWN, 'printable characters without spaces or line breaks')
+    throw invalidOption('token', REDACTED, 'printable characters without spaces or line breaks')
   return {
     target: url,
     datacenter,
@@ -209,7 +209,7 @@ function operationOf(write: ConsulWrite): KvOperation {
   checkWriteFields('consulGuard', write, ['verb', 'key', 'value', ...index])
   const value = 'value' in write ? write.value : undefined
   if ((Verb === 'set' || Verb === 'cas') && value === undefined)
-    throw invalidOption('value', NOT_SHOWN, `the text that '${Verb}' writes`)
+    throw invalidOption('value', REDACTED, `the text that '${Verb}' writes`)
   if (value === undefined) return { Verb, Key }
   return { Verb, Key, Value: encode64(value), ...('index' in write ? { Index: write.index } : {}) }
 }

@@ -9,7 +9,7 @@ import { SharedLogin } from '../clients/etcd/shared-login.ts'
 import { fieldsOf, jsonIn, textIn } from '../clients/foreign-data.ts'
 import { tokenScope } from '../clients/token-scope.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
-import { atMost, type InTurn } from './at-most.ts'
+import { atMost, type Limited } from './at-most.ts'
 import { linkSignals } from '../waiting/abort.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import { timeLimit } from '../waiting/within.ts'
@@ -26,7 +26,7 @@ import {
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
-import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
+import { REDACTED, invalidOption } from '../input/invalid-option.ts'
 
 export interface EtcdGuardOptions {
   /** One URL per member, such as `http://host:2379` or `https://…`. They are tried in turn. */
@@ -142,7 +142,7 @@ export function etcdGuard(options: EtcdGuardOptions): EtcdGuard {
 /** `queue` is the prefix of the candidates' keys. @throws INVALID_OPTIONS */
 function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unknown[] {
   const malformed = (): MandateError =>
-    invalidOption('writes', NOT_SHOWN, "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")
+    invalidOption('writes', REDACTED, "a list such as [{ put: 'a', value: 'text' }, { delete: 'b' }]")
   if (!Array.isArray(writes)) throw malformed()
   return writes.map((write) => {
     const { put, value, delete: deleted } = fieldsOf(write)
@@ -153,7 +153,7 @@ function operationsOf(writes: readonly EtcdWrite[], queue: string): readonly unk
     if (key.startsWith(queue))
       throw invalidOption(
         'put',
-        NOT_SHOWN,
+        REDACTED,
         `a key outside of '${queue}', because '${key}' would count as a candidate that never resigns`,
       )
     return { request_put: { key: base64(put), value: base64(value) } }
@@ -174,7 +174,7 @@ class Gateway {
   readonly #logins = new Map<string, SharedLogin>()
   readonly #fetch: typeof fetch
   /** One concurrency limit per endpoint. */
-  readonly #turns: readonly InTurn[]
+  readonly #limiters: readonly Limited[]
   /** The index of the endpoint for the next request. It advances after a failure. */
   #next = 0
 
@@ -183,15 +183,15 @@ class Gateway {
     if (this.#endpoints.length === 0 || this.#endpoints.length < endpoints.length)
       throw invalidOption(
         'endpoints',
-        NOT_SHOWN,
+        REDACTED,
         "a list such as ['http://127.0.0.1:2379'], without passwords",
       )
     if (user !== undefined && typeof password !== 'string')
-      throw invalidOption('password', NOT_SHOWN, 'a string')
+      throw invalidOption('password', REDACTED, 'a string')
     for (const endpoint of user === undefined ? [] : this.#endpoints)
       this.#logins.set(endpoint, new SharedLogin(() => this.#logIn(endpoint, { name: user, password })))
     this.#fetch = fetchWith
-    this.#turns = this.#endpoints.map(() => atMost(CONCURRENT_MAX))
+    this.#limiters = this.#endpoints.map(() => atMost(CONCURRENT_MAX))
   }
 
   /**
@@ -210,7 +210,7 @@ class Gateway {
     const first = this.#next
     for (let index = first; index < first + this.#endpoints.length; index++) {
       const target = this.#endpoints[index % this.#endpoints.length]!
-      const inTurn = this.#turns[index % this.#turns.length]!
+      const limited = this.#limiters[index % this.#limiters.length]!
       let sentMs = Infinity
       const ask = (): Promise<Reply> => {
         const isLast = index === first + this.#endpoints.length - 1
@@ -219,7 +219,7 @@ class Gateway {
         return this.#ask(target, path, body, signal)
       }
       try {
-        return await inTurn(signal, ask)
+        return await limited(signal, ask)
       } catch (error) {
         const isGivenUp = signal?.aborted === true
         const hasFailed = isGivenUp
@@ -243,13 +243,13 @@ class Gateway {
       const token = await login?.token(signal)
       const answer = await this.#send(`${endpoint}${path}`, body, token, signal)
       if ('reply' in answer) return answer.reply
-      const { said, status } = answer
-      const refusal = refusalOf(said)
+      const { said: serverMessage, status } = answer
+      const refusal = refusalOf(serverMessage)
       if (refusal?.is === 'final') throw refusal.error
       if (status === 404) throw noGateway(endpoint)
       if (refusal?.is !== 'login')
-        throw new Error(`${status} ${refusal?.is === 'busy' ? refusal.reason : said}`)
-      if (login === undefined || attempt > 0) throw unauthorized(said)
+        throw new Error(`${status} ${refusal?.is === 'busy' ? refusal.reason : serverMessage}`)
+      if (login === undefined || attempt > 0) throw unauthorized(serverMessage)
       login.refused(token)
     }
   }
@@ -281,8 +281,8 @@ class Gateway {
       if (answer.ok) return { reply: (await answer.json()) as Reply }
       const text = await answer.text()
       // The gateway wraps etcd's error text in JSON.
-      const said = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
-      return { status: answer.status, said: excerpt(said, 200) }
+      const serverMessage = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
+      return { status: answer.status, said: excerpt(serverMessage, 200) }
     } finally {
       either.unlink()
     }

@@ -6,7 +6,7 @@
 import { MandateError } from '../errors.ts'
 import { unknownOptions, type KeysOf } from '../input/unknown-options.ts'
 import { hasStrayLineEnd } from '../input/stray-line-end.ts'
-import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
+import { REDACTED, invalidOption } from '../input/invalid-option.ts'
 
 /**
  * The proof of leadership that a write carries. It is plain data, for headers, columns and job descriptions.
@@ -42,11 +42,7 @@ export function fenceOf(leadership: {
   refuseAdvisory(leadership)
   const { token, tokenScope, electionName } = leadership
   if (token === undefined)
-    throw invalidOption(
-      'leadership',
-      NOT_SHOWN,
-      'what `await election.campaign()` returns, which has a token',
-    )
+    throw invalidOption('leadership', REDACTED, 'what `await election.campaign()` returns, which has a token')
   const fence = fenceWith(token, tokenScope, electionName)
   leaderships.set(fence, leadership)
   return fence
@@ -97,7 +93,7 @@ export function checkFence(fence: unknown): Fence {
   const { token: given, scope, election } = fence as Record<string, unknown>
   const token = tokenOf(given)
   if (scope === undefined && 'tokenScope' in fence)
-    throw invalidOption('fence', NOT_SHOWN, 'fenceOf(leadership), and not the leadership itself')
+    throw invalidOption('fence', REDACTED, 'fenceOf(leadership), and not the leadership itself')
   if (typeof scope !== 'string' || scope === '')
     throw invalidOption('scope', scope, "the token's scope, a string")
   if (typeof election !== 'string' || election === '')
@@ -174,7 +170,7 @@ export function checkLayout(layout: string, layouts: readonly string[]): void {
 /** @throws INVALID_OPTIONS */
 export function checkPath(option: string, path: unknown): void {
   if (typeof path === 'string' && !hasStrayLineEnd(path)) return
-  throw invalidOption(option, NOT_SHOWN, 'a path as a string, without a trailing line break')
+  throw invalidOption(option, REDACTED, 'a path as a string, without a trailing line break')
 }
 
 /** Rejects an advisory leadership at run time. In TypeScript, the compiler already does. */

@@ -6,7 +6,7 @@
  * until the older requests have been answered.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { isMandateError, MandateError, messageOf, shown } from '../errors.ts'
+import { isMandateError, MandateError, messageOf, formatValue } from '../errors.ts'
 import type { FenceStore } from './fence-store.ts'
 import { checkFence, checkOptionNames, staleToken } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
@@ -63,7 +63,7 @@ export function fenceHeaders(fence: Fence | FenceJson): Record<string, string> {
   }
 }
 
-const LOOK_MS = 20
+const CHECK_MS = 20
 
 /**
  * Called when a newer token starts to wait for this request. The returned function is called after half of `drainMs`,
@@ -85,7 +85,7 @@ export function httpGuard(options: HttpGuardOptions): HttpGuard {
   if (!(Number.isFinite(drainMs) && drainMs > 0 && drainMs < 2 ** 31))
     throw new MandateError(
       'INVALID_OPTIONS',
-      `drainMs is ${shown(drainMs)}: expected a number of ms above 0`,
+      `drainMs is ${formatValue(drainMs)}: expected a number of ms above 0`,
       {
         option: 'drainMs',
         value: drainMs,
@@ -203,8 +203,8 @@ function watchClient(request: IncomingMessage, response: ServerResponse): Return
  * fires when a handler ends a closed response, and it may never do so.
  */
 function whenEnded(response: ServerResponse, untilMs: number, then: () => void): void {
-  if (response.writableEnded || performance.now() + LOOK_MS >= untilMs) then()
-  else setTimeout(() => whenEnded(response, untilMs, then), LOOK_MS).unref()
+  if (response.writableEnded || performance.now() + CHECK_MS >= untilMs) then()
+  else setTimeout(() => whenEnded(response, untilMs, then), CHECK_MS).unref()
 }
 
 function fenceOfHeaders(header: (name: string) => string | undefined): Fence | Refusal {
@@ -250,7 +250,7 @@ class AtWork {
     if (newest && (newest.scope === scope ? newest.token > token : newest.arrival > arrival)) return undefined
     const leave = (): void => {
       this.#requests.delete(request)
-      for (const look of this.#waiting) look()
+      for (const check of this.#waiting) check()
     }
     const request = { election, token, scope, watch, leave }
     this.#newest.set(election, { election, token, scope, arrival })
@@ -267,11 +267,11 @@ class AtWork {
     const isDrained = (): boolean => older().length === 0
     if (isDrained()) return Promise.resolve(true)
     return new Promise((resolve) => {
-      const look = (): void => void (isDrained() && settle(true))
+      const check = (): void => void (isDrained() && settle(true))
       const settle = (is: boolean): void => {
         clearTimeout(timer)
         clearTimeout(halfway)
-        this.#waiting.delete(look)
+        this.#waiting.delete(check)
         resolve(is)
       }
       const timer = setTimeout(() => settle(false), withinMs)
@@ -279,7 +279,7 @@ class AtWork {
       const halfway = setTimeout(() => {
         for (const { hasEnded, leave } of watched) if (hasEnded?.() === true) leave()
       }, withinMs / 2)
-      this.#waiting.add(look)
+      this.#waiting.add(check)
     })
   }
 }

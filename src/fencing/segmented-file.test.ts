@@ -198,10 +198,11 @@ describe('a ledger of segments', () => {
       const bytes = Buffer.from(whole)
       bytes[bit >> 3]! ^= 1 << (bit & 7)
       writeFileSync(pathOf(4n), bytes)
-      const told = await textsOf(ledger).catch((error: unknown) => error)
+      const reported = await textsOf(ledger).catch((error: unknown) => error)
       // The space after a checksum has no meaning, so a changed one is harmless.
-      if (Array.isArray(told)) expect(told, `bit ${bit}`).toEqual(all)
-      else expect(told, `bit ${bit}`).toMatchObject({ code: 'DATA_CORRUPT', details: { file: pathOf(4n) } })
+      if (Array.isArray(reported)) expect(reported, `bit ${bit}`).toEqual(all)
+      else
+        expect(reported, `bit ${bit}`).toMatchObject({ code: 'DATA_CORRUPT', details: { file: pathOf(4n) } })
     }
     await expect(ledger.open(5n)).rejects.toMatchObject({ code: 'DATA_CORRUPT' })
     writeFileSync(pathOf(4n), whole)

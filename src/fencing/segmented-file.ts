@@ -195,7 +195,7 @@ class Writer implements SegmentWriter {
   async #append(text: string): Promise<AppendResult> {
     if (this.#failure !== undefined) throw this.#failure.error
     // Safety does not depend on this check. It only keeps a former leader's lines out of the file.
-    const before = await this.#lookForNewer()
+    const before = await this.#findNewer()
     if (before !== undefined) return { is: 'refused', by: before }
     const number = this.#number
     const bytes = encodeLine(number, text)
@@ -209,12 +209,12 @@ class Writer implements SegmentWriter {
     }
     this.#position += bytes.length
     this.#number++
-    const by = await this.#lookForNewer()
+    const by = await this.#findNewer()
     return by === undefined ? { is: 'appended', number } : this.#askTheSeal(number, by)
   }
 
   /** The first newer token is remembered, because segments are never removed. */
-  async #lookForNewer(): Promise<bigint | undefined> {
+  async #findNewer(): Promise<bigint | undefined> {
     if (this.#sealedBy !== undefined) return this.#sealedBy
     const newest = await newestOf(this.#segments)
     if (newest !== undefined && newest > this.token) this.#sealedBy = newest

@@ -24,7 +24,7 @@ import {
   unknownToken,
 } from './guard.ts'
 import type { Fence, FenceJson } from './guard.ts'
-import { NOT_SHOWN, invalidOption } from '../input/invalid-option.ts'
+import { REDACTED, invalidOption } from '../input/invalid-option.ts'
 
 export interface ZooKeeperGuardOptions {
   /** The servers of the backend, each as host:port. */
@@ -79,7 +79,7 @@ export interface ZooKeeperGuard {
 
 const CONNECT_MS = 5000
 /** How long the guard waits for a response. The client itself would keep looking for a server forever. */
-const ANSWER_MS = 5000
+const REQUEST_TIMEOUT_MS = 5000
 /** The most bytes that an operation needs besides its path and data, for the version, flags and ACL. */
 const OPERATION_BYTES = 100
 /** The number of tokens whose znode is remembered. */
@@ -102,15 +102,14 @@ class Guard implements ZooKeeperGuard {
   constructor(options: ZooKeeperGuardOptions) {
     const { servers, chroot = '', auth, frameBytesMax = frameBytesDefault } = options
     if (!Array.isArray(servers) || servers.length === 0 || !servers.every(serverAddress))
-      throw invalidOption('servers', NOT_SHOWN, 'a list of host:port with ports of 1-65535')
-    if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', NOT_SHOWN, "a path such as '/app'")
+      throw invalidOption('servers', REDACTED, 'a list of host:port with ports of 1-65535')
+    if (chroot !== '' && !PATH.test(chroot)) throw invalidOption('chroot', REDACTED, "a path such as '/app'")
     if (auth !== undefined && !/^[^:]+:./s.test(auth))
-      throw invalidOption('auth', NOT_SHOWN, "'user:password'")
+      throw invalidOption('auth', REDACTED, "'user:password'")
     if (options.tls && !hasPemTexts(Object(options.tls) as object))
-      throw invalidOption('tls', NOT_SHOWN, `an object of ca, cert, key and servername; ${PEM_TEXTS}`)
+      throw invalidOption('tls', REDACTED, `an object of ca, cert, key and servername; ${PEM_TEXTS}`)
     const sessionMs = options.sessionMs ?? 1
-    if (!(sessionMs > 0 && sessionMs < 2 ** 31))
-      throw invalidOption('sessionMs', NOT_SHOWN, '1 ms to 24 days')
+    if (!(sessionMs > 0 && sessionMs < 2 ** 31)) throw invalidOption('sessionMs', REDACTED, '1 ms to 24 days')
     this.#options = { ...options, chroot, frameBytesMax }
   }
 
@@ -126,7 +125,7 @@ class Guard implements ZooKeeperGuard {
     if (stray !== undefined)
       throw invalidOption(
         'create',
-        NOT_SHOWN,
+        REDACTED,
         `a path outside of '${queue}', because '${stray.path}' would count as a candidate`,
       )
     this.#checkSize(operations)
@@ -204,7 +203,7 @@ class Guard implements ZooKeeperGuard {
   async #answer<T>(ask: (client: ZooKeeperClient) => Promise<T>): Promise<T> {
     const client = this.#session()
     // A session that has had no response for twice its timeout has certainly expired.
-    const waitMs = Math.min(ANSWER_MS, 2 * client.timeoutMs)
+    const waitMs = Math.min(REQUEST_TIMEOUT_MS, 2 * client.timeoutMs)
     const timer = setTimeout(() => client.abandon(), waitMs)
     try {
       return await ask(client)
@@ -235,7 +234,7 @@ class Guard implements ZooKeeperGuard {
 const PATH = /^(\/[^/]+)+$/
 
 const malformed = (): MandateError =>
-  invalidOption('writes', NOT_SHOWN, "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
+  invalidOption('writes', REDACTED, "a list such as [{ set: '/a', data: 'text' }, { delete: '/b' }]")
 
 /** New znodes are restricted to the guard's credentials if it has any, and are open to everyone otherwise. */
 function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
@@ -243,14 +242,14 @@ function operationOf(write: ZooKeeperWrite, policy: AclPolicy): MultiOperation {
   checkWriteFields('zookeeperGuard', write, ['create', 'set', 'delete', 'data', 'version'])
   const path = 'create' in write ? write.create : 'set' in write ? write.set : write.delete
   if (typeof path !== 'string' || !PATH.test(path))
-    throw invalidOption('writes', NOT_SHOWN, "paths such as '/jobs/last', below the chroot")
+    throw invalidOption('writes', REDACTED, "paths such as '/jobs/last', below the chroot")
   if (('create' in write || 'set' in write) && !isBytes(write.data)) throw malformed()
   if ('create' in write)
     return { op: 'create', path, data: Buffer.from(write.data), acl: aclOf(policy), mode: 'persistent' }
   const { version = -1 } = write
   // The encoder would throw in the middle of a frame, which would corrupt the next request.
   if (typeof version === 'bigint' || !(Math.abs(version) < 2 ** 31))
-    throw invalidOption('version', NOT_SHOWN, 'a 32-bit integer, not a bigint')
+    throw invalidOption('version', REDACTED, 'a 32-bit integer, not a bigint')
   return 'set' in write
     ? { op: 'setData', path, data: Buffer.from(write.data), version }
     : { op: 'delete', path, version }

@@ -47,7 +47,7 @@ export class DatabaseUrl {
 
   hasSecret(): boolean {
     const query = this.#pairs.join('&')
-    return /^[^:]*:\/\/[^/]*:.*@/s.test(this.#address) || this.#shownQuery() !== query
+    return /^[^:]*:\/\/[^/]*:.*@/s.test(this.#address) || this.#redactedQuery() !== query
   }
 
   reveal(): string {
@@ -57,14 +57,14 @@ export class DatabaseUrl {
   toString(): string {
     // Also match `%3A`, because `encodeURIComponent('user:password')` encodes the colon too.
     const address = this.#address.replace(/^([^:]*:\/\/[^/]*?(?::|%3A)).*@/is, `$1${hidden}@`)
-    return withQuery(hideSecrets(address), this.#shownQuery())
+    return withQuery(hideSecrets(address), this.#redactedQuery())
   }
 
   toJSON(): string {
     return this.toString()
   }
 
-  #shownQuery(): string {
+  #redactedQuery(): string {
     // A part without `=` belongs to the value before it, which may be a password with an unescaped `&`.
     const pairs = this.#pairs.join('&').split(/&(?=[^&]*=)/)
     return pairs.map((pair) => (isSecret(pair) ? `${keyOf(pair)}=${hidden}` : hideSecrets(pair))).join('&')

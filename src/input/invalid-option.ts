@@ -1,9 +1,9 @@
 import { inspect } from 'node:util'
-import { MandateError, shown } from '../errors.ts'
+import { MandateError, formatValue } from '../errors.ts'
 import { hideSecrets } from './secrets.ts'
 
 /** Pass this in place of a value that may be secret, or that is too large to show. */
-export const NOT_SHOWN = '…'
+export const REDACTED = '…'
 
 /**
  * The error for an option with a wrong value. If the value looks as if it contained a secret, it is left out of both the
@@ -14,15 +14,15 @@ export function invalidOption(
   given: unknown,
   expected: string,
 ): MandateError<'INVALID_OPTIONS'> {
-  const value = mayContainSecret(given) ? NOT_SHOWN : given
+  const value = mayContainSecret(given) ? REDACTED : given
   const message = `${option} is ${inWords(value)}: expected ${expected}`
   return new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }
 
 function inWords(value: unknown): string {
   if (value === undefined) return 'absent'
-  if (value === NOT_SHOWN) return 'not valid'
-  if (typeof value === 'string' && /^-?[\d.]+$/.test(value)) return shown(value)
+  if (value === REDACTED) return 'not valid'
+  if (typeof value === 'string' && /^-?[\d.]+$/.test(value)) return formatValue(value)
   return inspect(value, { depth: 1, breakLength: Infinity })
 }
 

@@ -1,7 +1,7 @@
 /** The errors for options that a call does not know. They leave out the values, which may be secrets. */
 import { MandateError } from '../errors.ts'
 import { unknownName } from '../errors/nearest-name.ts'
-import { NOT_SHOWN } from './invalid-option.ts'
+import { REDACTED } from './invalid-option.ts'
 
 type KeyOf<T> = T extends unknown ? keyof T & string : never
 type Mismatch<T, N> = Exclude<KeyOf<T>, N> | Exclude<N, KeyOf<T>>
@@ -17,7 +17,7 @@ export function unknownOption(
   prefix = '',
 ): MandateError<'INVALID_OPTIONS'> {
   const expected = `one of ${known.map((each) => prefix + each).join(', ')}`
-  const details = { option: prefix + name, value: NOT_SHOWN, expected }
+  const details = { option: prefix + name, value: REDACTED, expected }
   return new MandateError('INVALID_OPTIONS', unknownName('option', name, known, prefix), details)
 }
 

@@ -55,8 +55,8 @@ export interface Dismissal {
   readonly attempt: number
 }
 
-/** Marks a forgotten job, as `forgetting.ts` describes. 0.5.0 and earlier erase it whenever they change the controls. */
-export interface Forgetting {
+/** Marks a forgotten job, as `tombstones.ts` describes. 0.5.0 and earlier erase it whenever they change the controls. */
+export interface Tombstone {
   readonly type: 'forget'
   readonly job: string
   readonly id: number
@@ -64,7 +64,7 @@ export interface Forgetting {
   readonly nextTick: number | null
 }
 
-export type Control = Trigger | Pause | Resumption | Cancellation | Dismissal | Forgetting
+export type Control = Trigger | Pause | Resumption | Cancellation | Dismissal | Tombstone
 
 /** The controls of one job, oldest first. */
 export type JobControls = readonly Control[]

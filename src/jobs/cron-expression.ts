@@ -2,7 +2,7 @@
 import { Cron } from 'croner'
 import { messageOf } from '../errors.ts'
 import { invalidOption } from '../input/invalid-option.ts'
-import { doubtAboutExpression, doubtAboutZone } from './doubtful-schedules.ts'
+import { warningAboutExpression, warningAboutZone } from './schedule-warnings.ts'
 import { check } from './options.ts'
 import type { NextTick } from './timetable.ts'
 
@@ -15,11 +15,11 @@ const DIALECT = { sloppyRanges: true, fixedTimeRule: 'no-wildcard' } as const
 /** Jobs with the same times share their calculations, which take about half a millisecond each in a time zone. */
 export class CronExpressions {
   readonly #parsed = new Map<string, NextTick>()
-  readonly #doubts = new Set<string>()
-  readonly #warn: (doubt: string) => void
+  readonly #warnings = new Set<string>()
+  readonly #warn: (warning: string) => void
 
   /** `warn` is called once for each doubtful expression or zone. */
-  constructor(warn: (doubt: string) => void) {
+  constructor(warn: (warning: string) => void) {
     this.#warn = warn
   }
 
@@ -30,16 +30,16 @@ export class CronExpressions {
     const key = JSON.stringify({ expression, timezone })
     const next = this.#parsed.get(key) ?? cached(cronOf(expression, timezone))
     check(next(nowMs) !== Infinity, 'expression', expression, 'one that matches a date in the future')
-    if (!this.#parsed.has(key)) this.#warnOfDoubts(expression, timezone)
+    if (!this.#parsed.has(key)) this.#warnAbout(expression, timezone)
     this.#parsed.set(key, next)
     return next
   }
 
-  #warnOfDoubts(expression: string, timezone: string | undefined): void {
-    for (const doubt of [doubtAboutExpression(expression), timezone && doubtAboutZone(timezone)]) {
-      if (!doubt || this.#doubts.has(doubt)) continue
-      this.#doubts.add(doubt)
-      this.#warn(doubt)
+  #warnAbout(expression: string, timezone: string | undefined): void {
+    for (const warning of [warningAboutExpression(expression), timezone && warningAboutZone(timezone)]) {
+      if (!warning || this.#warnings.has(warning)) continue
+      this.#warnings.add(warning)
+      this.#warn(warning)
     }
   }
 }

@@ -1,7 +1,7 @@
 /** Asks for the ticks of a `cron()` or `every()` job: each one as it falls due, and whatever was outstanding at the start. */
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { JobWork } from './attempt.ts'
-import { isGone, withoutForgottenTicks } from './forgetting.ts'
+import { isGone, withoutForgottenTicks } from './tombstones.ts'
 import type { Job } from './job.ts'
 import { DEPLOY_MS } from './listing.ts'
 import { hasBegun, openKind, type StoredJob } from './stored-job.ts'
@@ -34,8 +34,8 @@ export class CronTicks {
   }
 
   async #keepTime(): Promise<void> {
-    const { parts, closing } = this.#job
-    const { clock } = parts.backend.env
+    const { parts: deps, closing } = this.#job
+    const { clock } = deps.backend.env
     let nowMs = clock.wallMs()
     let previousTick = -Infinity
     while (!closing.aborted) {
@@ -124,9 +124,9 @@ export class CronTicks {
 
   /** Resolves with undefined after an error, which the bid that follows will meet and report. */
   async #peek(): Promise<StoredJob | undefined> {
-    const { parts, closing } = this.#job
-    const record = closing.aborted ? undefined : await parts.record.read(closing).catch(() => undefined)
-    if (record !== undefined) parts.reports.seen(record)
+    const { parts: deps, closing } = this.#job
+    const record = closing.aborted ? undefined : await deps.record.read(closing).catch(() => undefined)
+    if (record !== undefined) deps.reports.seen(record)
     return record
   }
 }

@@ -69,7 +69,7 @@ function factsOf(given: Given): Facts {
 /** A decision in words: what it reports, what it changes in the record, its step, and when it looks again, in seconds. */
 function summary(given: Given): string {
   const facts = factsOf(given)
-  const { reports, step, lookAtMs } = decide(facts)
+  const { reports, step, lookAtMs: pollAtMs } = decide(facts)
   const stateOf = (record: StoredJob, kind: RunKind): string => {
     const { outcome, retryAt, isFinal } = runIn(record, kind)
     const paused = kind === 'tick' && record.pausedTick !== undefined && 'paused'
@@ -82,7 +82,7 @@ function summary(given: Given): string {
     ...reports.map((report) => `report ${report.is === 'missed' ? report.reason : report.run.outcome}`),
     ...changes,
     step.is === 'write' ? step.begin && `begin ${step.begin.kind} ${step.begin.tick / 1000}` : step.is,
-    lookAtMs !== Infinity && `look at ${lookAtMs / 1000}`,
+    pollAtMs !== Infinity && `look at ${pollAtMs / 1000}`,
   ]
     .filter(Boolean)
     .join(', ')

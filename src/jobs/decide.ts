@@ -5,7 +5,7 @@
 import { isStopped } from './controls.ts'
 import { withUnwrittenEnd } from './facts.ts'
 import type { AskedTick, Draft, Facts, Pending, Report, RunId } from './facts.ts'
-import { withoutForgottenTicks } from './forgetting.ts'
+import { withoutForgottenTicks } from './tombstones.ts'
 import { dueAt, finishedTriggers, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
 import { enterSkipped, giveUp, isPaused, skip } from './skipped-ticks.ts'
 import { isGuess, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
@@ -31,18 +31,18 @@ export type Step =
   /** It holds the election. It stores `record`, together with the start of `begin` if there is one. */
   | { readonly is: 'write'; readonly record: StoredJob; readonly begin: RunId | undefined }
 
-const LOOK_FIRST_MS = 1000
-const LOOK_MAX_MS = 30_000
+const POLL_FIRST_MS = 1000
+const POLL_MAX_MS = 30_000
 /** For this long after a guess, the replica of that run is expected to come back with the true outcome. */
 const GUESS_WATCHED_MS = 3_600_000
 
 export function decide(facts: Facts): Decision {
-  const known = noteGuess(reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))))
+  const known = recordGuess(reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))))
   const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
   const record = facts.timetable?.withNextTick(held.record) ?? held.record
   const begin = dueRun(held)
   const { reports, pending, record: knownRecord } = facts.view === 'held' ? held : known
-  const decision = { reports, knownRecord, pending, lookAtMs: nextLook(known) }
+  const decision = { reports, knownRecord, pending, lookAtMs: nextPollAtMs(known) }
   if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
   const hasWork =
@@ -70,7 +70,7 @@ function dropForgottenTicks(draft: Draft): Draft {
 }
 
 /** The replica of a run that seems interrupted may still deliver its failure, and with it a retry. */
-function noteGuess(draft: Draft): Draft {
+function recordGuess(draft: Draft): Draft {
   const { record, pending, settings, timetable, nowMs } = draft
   const run = runIn(record, record.latest ?? 'tick')
   const mayBeRetried = timetable !== undefined && settings.retries > 0 && isGuess(run) && run.isFinal !== true
@@ -134,7 +134,7 @@ function dueRun(facts: Facts): RunId | undefined {
   return falseStart ?? due.at(facts.record.latest === 'trigger' ? 0 : -1)
 }
 
-function nextLook(facts: Facts): number {
+function nextPollAtMs(facts: Facts): number {
   const { pending, nowMs } = facts
   const unread = pending.givenUp.filter(({ verdictAtMs }) => verdictAtMs === undefined)
   if (unread.some(({ reason }) => reason === 'superseded')) return nowMs
@@ -151,9 +151,9 @@ function nextLook(facts: Facts): number {
 /** The first time after `nowMs` in a series that starts at `sinceMs`, and whose intervals double up to a limit. */
 function backOff(sinceMs: number, nowMs: number): number {
   let atMs = Math.min(sinceMs, nowMs)
-  for (let intervalMs = LOOK_FIRST_MS; intervalMs < LOOK_MAX_MS; intervalMs *= 2) {
+  for (let intervalMs = POLL_FIRST_MS; intervalMs < POLL_MAX_MS; intervalMs *= 2) {
     atMs += intervalMs
     if (atMs > nowMs) return atMs
   }
-  return nowMs + LOOK_MAX_MS - ((nowMs - atMs) % LOOK_MAX_MS)
+  return nowMs + POLL_MAX_MS - ((nowMs - atMs) % POLL_MAX_MS)
 }

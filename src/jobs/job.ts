@@ -13,7 +13,7 @@ import { withoutTriggers } from './controls.ts'
 import { decide, type Step } from './decide.ts'
 import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type View } from './facts.ts'
 import { holdElection } from './hold-election.ts'
-import type { JobParts } from './job-parts.ts'
+import type { JobDeps } from './job-deps.ts'
 import { Listing } from './listing.ts'
 import { coalesced, RETRY_MS } from './memos.ts'
 import { finishedTriggers } from './run-rules.ts'
@@ -24,7 +24,7 @@ import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 export class Job {
-  readonly parts: JobParts
+  readonly parts: JobDeps
   readonly runner: Runner
   readonly listing: Listing
   readonly #closing = new AbortController()
@@ -40,11 +40,11 @@ export class Job {
   #timer: Timer | undefined
   #failure: OngoingFailure | undefined
 
-  constructor(parts: JobParts) {
-    this.parts = parts
+  constructor(deps: JobDeps) {
+    this.parts = deps
     allowManyListeners(this.closing)
-    this.listing = new Listing(parts)
-    this.runner = new Runner(parts, {
+    this.listing = new Listing(deps)
+    this.runner = new Runner(deps, {
       written: () => this.listing.recordWritten(),
       facts: () => this.#facts('held'),
       note: (change) => (this.#pending = change(this.#pending)),
@@ -102,7 +102,7 @@ export class Job {
     this.runner.stopCancelled()
     this.advance()
     // Another replica may have begun a triggered run already, or the store may have lost the record with a pause.
-    if (this.#campaigning === undefined) void this.#look(() => this.parts.record.read(this.closing))
+    if (this.#campaigning === undefined) void this.#poll(() => this.parts.record.read(this.closing))
   }
 
   /** Reads the record together with the memos that all jobs share. */
@@ -168,27 +168,27 @@ export class Job {
 
   /** Decides, sends the reports and sets the timer. The caller performs the step that is returned. */
   #decide(facts: Facts, readError?: unknown): Step {
-    const { reports, knownRecord, pending, step, lookAtMs } = decide(facts)
+    const { reports, knownRecord, pending, step, lookAtMs: pollAtMs } = decide(facts)
     this.#pending = pending
     if (readError !== undefined)
       for (const { tick } of pending.givenUp) this.#calls.get(tick)?.fail(readError)
     this.#settleCalls()
-    this.#lookAt(lookAtMs)
+    this.#pollAt(pollAtMs)
     for (const report of reports) this.parts.reports.send(report, knownRecord)
     return step
   }
 
-  #lookAt(atMs: number): void {
+  #pollAt(atMs: number): void {
     const { clock } = this.parts.backend.env
     this.#timer?.cancel()
     if (atMs === Infinity) return
     const leftMs = Math.max(0, Math.ceil(atMs - clock.wallMs()))
     this.#timer = clock.setTimer(Math.min(leftMs, SLEEP_MAX_MS), () =>
-      leftMs > SLEEP_MAX_MS ? this.#lookAt(atMs) : void this.#look(() => this.read()),
+      leftMs > SLEEP_MAX_MS ? this.#pollAt(atMs) : void this.#poll(() => this.read()),
     )
   }
 
-  async #look(read: () => Promise<StoredJob>): Promise<void> {
+  async #poll(read: () => Promise<StoredJob>): Promise<void> {
     const { backend, controls, reports } = this.parts
     const sentAtMs = backend.env.clock.wallMs()
     if (this.closing.aborted) return
@@ -229,7 +229,7 @@ export class Job {
       // The next tick must not wait for a standby's poll.
       [HINTS]: { takesTurns: false },
       [ON_RIVAL]: () =>
-        void this.#look(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
+        void this.#poll(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
     }
     try {
       await holdElection(backend, election, options, (leadership) => this.#hold(leadership))
@@ -261,14 +261,14 @@ export class Job {
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid() || this.closing.aborted) return
     // Without a timetable, only a caller or a lost record leads here. The call may be settled by now.
-    const isAsking =
+    const isRequested =
       (!this.isCron && !stored.isLost) || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
-    this.listing.ensure({ isAsking })
+    this.listing.ensure({ isAsking: isRequested })
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
-      this.listing.endForgetting({ isAsking })
+      this.listing.endForgetting({ isAsking: isRequested })
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)

@@ -13,7 +13,7 @@ import type { JobWork } from './attempt.ts'
 import { checkTimezone, CronExpressions } from './cron-expression.ts'
 import { CronTicks } from './cron.ts'
 import { JobList } from './job-list.ts'
-import type { SharedParts } from './job-parts.ts'
+import type { SharedDeps } from './job-deps.ts'
 import { Job } from './job.ts'
 import type { Jobs } from './jobs-api.ts'
 import { jobMetrics } from './metrics.ts'
@@ -57,13 +57,13 @@ class ReplicaJobs implements Jobs {
   /** The option of `createJobs()` without a default, because the default depends on the interval of each job. */
   readonly #catchUpMs: number | undefined
   readonly #drainMs: number
-  readonly #shared: SharedParts
+  readonly #shared: SharedDeps
   readonly #operator: JobOperator
   readonly #jobs = new Map<string, Job>()
   /** Unscheduled jobs whose last run may still be under way, with the end of their `close()`. */
   readonly #retiring = new Map<Job, Promise<void>>()
-  readonly #expressions = new CronExpressions((doubt) =>
-    this.#settings.env.report({ during: 'scheduling a job', error: new Error(doubt), isAdvice: true }),
+  readonly #expressions = new CronExpressions((warning) =>
+    this.#settings.env.report({ during: 'scheduling a job', error: new Error(warning), isAdvice: true }),
   )
   readonly #nodeCron = new NodeCronCoordinator((job, tick, work) =>
     this.#ask(job, {}, tick, work, 'node-cron'),
@@ -88,7 +88,7 @@ class ReplicaJobs implements Jobs {
     this.#settings = electionSettings(rest)
     const { name, leaseMs } = this.#settings
     this.#defaults = jobSettings({ onInterrupted, catchUpMs, retries, timeoutMs }, defaultSettings(leaseMs))
-    this.#shared = this.#sharedParts()
+    this.#shared = this.#sharedDeps()
     const { backend, controls, list } = this.#shared
     const offers = (job: string) => this.#offers(job)
     this.#operator = new JobOperator({ name, backend, leaseMs, controls, list, offers })
@@ -99,7 +99,7 @@ class ReplicaJobs implements Jobs {
   get state(): JobsState {
     const jobs = this.#allJobs
     const failures = [this.#failure, this.#shared.controls.failure, ...jobs.map(({ failure }) => failure)]
-    const running = jobs.filter(({ runner }) => runner.run !== undefined).map(({ parts }) => parts.job)
+    const running = jobs.filter(({ runner }) => runner.run !== undefined).map(({ parts: deps }) => deps.job)
     return stateOf(this.#phase, failures, running)
   }
 
@@ -189,7 +189,7 @@ class ReplicaJobs implements Jobs {
     return job && (job.isCron ? 'cron' : 'run')
   }
 
-  #sharedParts(): SharedParts {
+  #sharedDeps(): SharedDeps {
     const { name, logger, exclusivity } = this.#settings
     const backend = checkedBackend(this.#settings.backend)
     const log = (message: string): void => logSafely(logger, this.#settings.env, message)

@@ -1,75 +1,75 @@
 /** Keeps a job on the list of jobs, and decides when one that was forgotten returns to it. */
-import { forgettingIn, withMarkMoved, withoutForgetting } from './forgetting.ts'
-import type { Controls, Forgetting } from './controls.ts'
-import type { JobParts } from './job-parts.ts'
+import { tombstoneIn, withTombstoneMoved, withoutTombstone } from './tombstones.ts'
+import type { Controls, Tombstone } from './controls.ts'
+import type { JobDeps } from './job-deps.ts'
 
 /** How long a rolling deploy may take, during which old replicas still have the jobs of the previous version. */
 export const DEPLOY_MS = 3_600_000
 
 /** All changes happen in the background, and after a failure the next run tries again. */
 export class Listing {
-  readonly #parts: JobParts
+  readonly #deps: JobDeps
   /** The id of the latest mark, or 0. Undefined until a job of `cron()` or `every()` has read the controls. */
-  #knownMark: number | undefined
+  #knownTombstone: number | undefined
   /**
    * On the monotonic clock. It is set when a mark appears, because this replica is then probably being replaced. A job
    * of `run()` waits for its next call instead, however long that takes.
    */
   #unlistedUntilMs: number | undefined
 
-  constructor(parts: JobParts) {
-    this.#parts = parts
+  constructor(deps: JobDeps) {
+    this.#deps = deps
   }
 
   /** Call it after the first read, so that a mark from before the registration is not taken for a new one. */
   registered(): void {
-    this.#knownMark = this.#mark?.id ?? 0
+    this.#knownTombstone = this.#tombstone?.id ?? 0
     this.#unlistedUntilMs = undefined
-    this.#parts.list.add(this.#parts.job, { mayBeMissing: true })
+    this.#deps.list.add(this.#deps.job, { mayBeMissing: true })
   }
 
   controlsChanged(): void {
-    const id = this.#mark?.id
-    if (id === undefined || id === this.#knownMark) return
-    if (this.#knownMark === undefined) return void (this.#unlistedUntilMs = Infinity)
-    this.#knownMark = id
-    this.#unlistedUntilMs = this.#parts.backend.env.clock.monotonicMs() + DEPLOY_MS
+    const id = this.#tombstone?.id
+    if (id === undefined || id === this.#knownTombstone) return
+    if (this.#knownTombstone === undefined) return void (this.#unlistedUntilMs = Infinity)
+    this.#knownTombstone = id
+    this.#unlistedUntilMs = this.#deps.backend.env.clock.monotonicMs() + DEPLOY_MS
   }
 
-  /** Call it after winning the election. `isAsking` says that a caller of `run()` wants the job. */
-  ensure({ isAsking }: { readonly isAsking: boolean }): void {
-    const { list, job, record } = this.#parts
-    if (isAsking || !this.#staysUnlisted) list.add(job, { mayBeMissing: record.isNew || record.isLost })
+  /** Call it after winning the election. `isRequested` says that a caller of `run()` wants the job. */
+  ensure({ isAsking: isRequested }: { readonly isAsking: boolean }): void {
+    const { list, job, record } = this.#deps
+    if (isRequested || !this.#staysUnlisted) list.add(job, { mayBeMissing: record.isNew || record.isLost })
   }
 
-  /** Lists the job again if it was forgotten, unless that may be part of a deploy and nobody `isAsking` for it. */
-  endForgetting({ isAsking = false } = {}): void {
-    const mark = this.#mark
-    if (this.#staysUnlisted && !isAsking) return
+  /** Lists the job again if it was forgotten, unless that may be part of a deploy and nobody `isRequested` for it. */
+  endForgetting({ isAsking: isRequested = false } = {}): void {
+    const tombstone = this.#tombstone
+    if (this.#staysUnlisted && !isRequested) return
     // Earlier releases erase marks.
-    if (mark !== undefined || this.#unlistedUntilMs !== undefined)
-      this.#parts.list.add(this.#parts.job, { mayBeMissing: true })
+    if (tombstone !== undefined || this.#unlistedUntilMs !== undefined)
+      this.#deps.list.add(this.#deps.job, { mayBeMissing: true })
     this.#unlistedUntilMs = undefined
-    if (mark !== undefined) this.#update((all) => withoutForgetting(all, mark))
+    if (tombstone !== undefined) this.#update((all) => withoutTombstone(all, tombstone))
   }
 
   /** The mark follows the record, so that the job starts with its next tick if it returns. */
   recordWritten(): void {
-    const mark = this.#mark
-    const { nextTick } = this.#parts.record.newest
-    if (this.#staysUnlisted && mark !== undefined && mark.nextTick !== nextTick)
-      this.#update((all) => withMarkMoved(all, mark, nextTick))
+    const tombstone = this.#tombstone
+    const { nextTick } = this.#deps.record.newest
+    if (this.#staysUnlisted && tombstone !== undefined && tombstone.nextTick !== nextTick)
+      this.#update((all) => withTombstoneMoved(all, tombstone, nextTick))
   }
 
-  get #mark(): Forgetting | undefined {
-    return forgettingIn(this.#parts.controls.of(this.#parts.job))
+  get #tombstone(): Tombstone | undefined {
+    return tombstoneIn(this.#deps.controls.of(this.#deps.job))
   }
 
   get #staysUnlisted(): boolean {
-    return this.#parts.backend.env.clock.monotonicMs() < (this.#unlistedUntilMs ?? -Infinity)
+    return this.#deps.backend.env.clock.monotonicMs() < (this.#unlistedUntilMs ?? -Infinity)
   }
 
   #update(change: (controls: Controls) => Controls): void {
-    this.#parts.controls.update(change).catch((error: unknown) => this.#parts.reports.storeFailed(error))
+    this.#deps.controls.update(change).catch((error: unknown) => this.#deps.reports.storeFailed(error))
   }
 }

@@ -1,10 +1,10 @@
 /** People pause a job because running it does harm, so a pause has to outlast a store that loses data. */
 import { controlsOf, KEPT_MS, type Control, type Controls, type Pause } from './controls.ts'
-import { latestMarks } from './forgetting.ts'
+import { latestTombstones } from './tombstones.ts'
 import { MEMO_BYTES } from './memos.ts'
 
 /** A version of the controls, and when the store showed it. */
-export interface Sighting {
+export interface ObservedControls {
   readonly controls: Controls
   readonly bytes: number
   readonly atMs: number
@@ -14,8 +14,9 @@ export interface Sighting {
  * The active pauses of `before` that `now` shows neither as active nor as resumed. Writers drop an ended pause after a
  * week, or sooner in a crowded memo, so in those cases its absence proves nothing.
  */
-export function lostPauses(before: Sighting, now: Sighting): readonly Pause[] {
-  const isCrowded = now.bytes > 0 && [before, now].some((each) => bytesWithoutMarks(each) > MEMO_BYTES / 3)
+export function lostPauses(before: ObservedControls, now: ObservedControls): readonly Pause[] {
+  const isCrowded =
+    now.bytes > 0 && [before, now].some((each) => bytesWithoutTombstones(each) > MEMO_BYTES / 3)
   if (isCrowded || now.atMs - before.atMs > KEPT_MS / 2) return []
   const found = pausesIn(now.controls)
   const isShown = ({ job, from }: Pause): boolean =>
@@ -39,8 +40,8 @@ export function withPauseRestored(controls: Controls, pause: Pause): Controls {
 }
 
 /** The marks of forgotten jobs never expire, but they have a limit that leaves room for the rest. */
-function bytesWithoutMarks({ controls, bytes }: Sighting): number {
-  return bytes - latestMarks(controls.entries).bytes
+function bytesWithoutTombstones({ controls, bytes }: ObservedControls): number {
+  return bytes - latestTombstones(controls.entries).bytes
 }
 
 function resumedAt(controls: Controls, job: string): number {

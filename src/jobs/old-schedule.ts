@@ -22,7 +22,7 @@ const TAKEN_OVER_AT = 'mandate.takenOverAt'
 /** For this long after taking over, ticks are still entered, so that the deploy can be rolled back. */
 const ROLLBACK_MS = 7 * 86_400_000
 const FIRST_TICK_MS = 30_000
-const LOOK_MS = 1000
+const POLL_MS = 1000
 
 interface Claim {
   readonly job: string
@@ -86,7 +86,7 @@ export class OldSchedule {
       if (!(await this.#hasLeader())) return this.refresh()
       if (this.#waitUntilMs === undefined) this.#explainWait()
       this.#waitUntilMs ??= this.#clock.monotonicMs() + FIRST_TICK_MS
-      await pause(this.#clock, LOOK_MS, o.signal)
+      await pause(this.#clock, POLL_MS, o.signal)
       await this.refresh()
     }
   }

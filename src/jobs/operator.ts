@@ -4,7 +4,7 @@ import { NoAnswer, requestWithin } from '../waiting/within.ts'
 import { activePause, controlsOf } from './controls.ts'
 import { withCancellation, withPause, withResumption, withTrigger, type Controls } from './controls.ts'
 import { withDismissal, type FailedRun } from './dismissal.ts'
-import { withForgetting } from './forgetting.ts'
+import { withTombstone } from './tombstones.ts'
 import type { JobList } from './job-list.ts'
 import type { MemoBackend } from './memos.ts'
 import { jobElection } from './names.ts'
@@ -17,7 +17,7 @@ import { emptyRecord, runIn, type StoredJob } from './stored-job.ts'
 const REQUEST_LEASES = 3
 const REQUEST_MIN_MS = 30_000
 
-export interface OperatorParts {
+export interface OperatorDeps {
   readonly name: string
   readonly backend: MemoBackend
   readonly leaseMs: number
@@ -29,17 +29,17 @@ export interface OperatorParts {
 
 /** Stores the requests of `jobs.trigger()`, `pause()`, `resume()`, `cancel()` and `forget()`, and of `mandate job`. */
 export class JobOperator {
-  readonly #parts: OperatorParts
+  readonly #deps: OperatorDeps
 
-  constructor(parts: OperatorParts) {
-    this.#parts = parts
+  constructor(deps: OperatorDeps) {
+    this.#deps = deps
   }
 
   /** Resolves with the id of the request, which becomes the `tick` of its run. */
   async trigger(job: string): Promise<number> {
     let id = 0
     await this.#request(job, (record) => {
-      const hasWork = record.nextTick !== null || this.#parts.offers(job) === 'cron'
+      const hasWork = record.nextTick !== null || this.#deps.offers(job) === 'cron'
       check(hasWork, 'job', job, 'a job of cron() or every(), because run() leaves no work to trigger')
       return (controls) => {
         const changed = withTrigger(controls, job, this.#minId(record))
@@ -71,14 +71,14 @@ export class JobOperator {
 
   /** Also accepts a job without a record, which is listed if the store refuses it to a replica. A pause stays. */
   forget(job: string): Promise<void> {
-    const { name, backend, controls, list } = this.#parts
+    const { name, backend, controls, list } = this.#deps
     return this.#withinLimit(job, async (signal) => {
       // The mark comes last, because a replica that finds it may list the job again.
       await list.remove(job, signal)
       try {
         const record = await readStoredJob(backend, jobElection(name, job), signal)
         if (record !== undefined)
-          await controls.update((all) => withForgetting(all, record, this.#nowMs), { signal })
+          await controls.update((all) => withTombstone(all, record, this.#nowMs), { signal })
       } catch (error) {
         // A role may omit the controls, or the record of a retired job.
         if (!isRefusal(error) && !controls.isDenied) throw error
@@ -87,7 +87,7 @@ export class JobOperator {
   }
 
   get #nowMs(): number {
-    return Math.floor(this.#parts.backend.env.clock.wallMs())
+    return Math.floor(this.#deps.backend.env.clock.wallMs())
   }
 
   /** The record counts too, in case the store has lost the controls. */
@@ -96,13 +96,13 @@ export class JobOperator {
   }
 
   #request(job: string, changeFor: (record: StoredJob) => (controls: Controls) => Controls): Promise<void> {
-    const { name, backend, controls } = this.#parts
+    const { name, backend, controls } = this.#deps
     return this.#withinLimit(job, async (signal) => {
       const record = await readStoredJob(backend, jobElection(name, job), signal)
       // A pause that was restored after a loss of data may belong to a job without a record.
       const isKnown =
         record !== undefined ||
-        this.#parts.offers(job) !== undefined ||
+        this.#deps.offers(job) !== undefined ||
         activePause(controlsOf(await readPauses(backend, name, signal), job)) !== undefined
       check(isKnown, 'job', job, `a job that a replica has registered under '${name}'`)
       await controls.update(changeFor(record ?? emptyRecord(job)), { signal })
@@ -111,7 +111,7 @@ export class JobOperator {
 
   async #withinLimit(job: string, request: (signal: AbortSignal) => Promise<void>): Promise<void> {
     checkJobName(job)
-    const { backend, leaseMs } = this.#parts
+    const { backend, leaseMs } = this.#deps
     const timeoutMs = Math.max(REQUEST_MIN_MS, REQUEST_LEASES * leaseMs)
     try {
       await requestWithin(backend.env.clock, { timeoutMs }, request)

@@ -48,8 +48,8 @@ export class JobReports {
     if (tick === undefined) return
     const lastTick = ticks.at(-1)!
     const during = tick === lastTick ? `tick ${timeOf(tick)}` : `ticks ${timeOf(tick)} to ${timeOf(lastTick)}`
-    const obstacle = reason === 'late' || reason === 'superseded' ? this.#obstacleIn(record, tick) : ''
-    const message = `job '${job}' was missed: ${MISS_REASONS[reason]}${obstacle}`
+    const blocker = reason === 'late' || reason === 'superseded' ? this.#blockerIn(record, tick) : ''
+    const message = `job '${job}' was missed: ${MISS_REASONS[reason]}${blocker}`
     this.#env.report({
       during,
       error: new MandateError('JOB_MISSED', message, { job, tick, lastTick, reason }),
@@ -114,7 +114,7 @@ export class JobReports {
   }
 
   /** A run that fell due after the missed tick is not the reason, and may be perfectly healthy. */
-  #obstacleIn(record: StoredJob, missedTick: number): string {
+  #blockerIn(record: StoredJob, missedTick: number): string {
     const kind = openKind(record)
     if (kind === undefined) return ''
     const { tick, replica } = runIn(record, kind)

@@ -4,7 +4,7 @@ import { Attempt, type AttemptEnd, type JobRun, type JobWork } from './attempt.t
 import { isCancelled, withTriggerTaken } from './controls.ts'
 import { withFalseStart, withoutFalseStarts, withUnwrittenEnd } from './facts.ts'
 import type { Facts, Pending, RunId } from './facts.ts'
-import type { JobParts } from './job-parts.ts'
+import type { JobDeps } from './job-deps.ts'
 import { mayRepeat, retryTime } from './run-rules.ts'
 import { isTime, runIn, withEnd, withStart, type StoredJob } from './stored-job.ts'
 import type { TickCall } from './tick-call.ts'
@@ -24,7 +24,7 @@ export interface RunnerHost {
 
 /** Makes the attempts of one job on this replica, and writes its record. All of that needs the job's election. */
 export class Runner {
-  readonly #parts: JobParts
+  readonly #deps: JobDeps
   readonly #host: RunnerHost
   /** Writes outlast the job's `close()`, because a tick whose start is recorded still has to run. */
   readonly #writes = new AbortController()
@@ -33,8 +33,8 @@ export class Runner {
   /** Includes abandoned attempts for which `close()` waits. */
   readonly #unfinished = new Set<Attempt>()
 
-  constructor(parts: JobParts, host: RunnerHost) {
-    this.#parts = parts
+  constructor(deps: JobDeps, host: RunnerHost) {
+    this.#deps = deps
     this.#host = host
   }
 
@@ -47,7 +47,7 @@ export class Runner {
    * @throws the store's error if a write fails
    */
   async attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
-    const { backend, settings } = this.#parts
+    const { backend, settings } = this.#deps
     const started = await this.#recordStart(request, record, leadership)
     if (!leadership.isValid()) return
     this.#host.note((pending) => withoutFalseStarts(pending, request.kind))
@@ -59,7 +59,7 @@ export class Runner {
     void attempt.over.then(() => this.#unfinished.delete(attempt))
     try {
       this.stopCancelled()
-      const ending = attempt.execute((failure) => this.#parts.reports.workFailed(failure))
+      const ending = attempt.execute((failure) => this.#deps.reports.workFailed(failure))
       if (request.call !== undefined) request.call.attempt = attempt.result
       await this.write(this.#end(request, started, await ending), leadership)
     } finally {
@@ -69,7 +69,7 @@ export class Runner {
   }
 
   async write(record: StoredJob, { token }: HeldLeadership): Promise<void> {
-    const { record: stored, retryRule, reports } = this.#parts
+    const { record: stored, retryRule, reports } = this.#deps
     const missed = record.counts.missed - stored.newest.counts.missed
     const { timetable } = this.#host.facts()
     await stored.write(timetable?.withNextTick(record) ?? record, token, this.#writes.signal)
@@ -80,14 +80,14 @@ export class Runner {
   }
 
   stopCancelled(): void {
-    const controls = this.#parts.controls.of(this.#parts.job)
+    const controls = this.#deps.controls.of(this.#deps.job)
     for (const attempt of this.#unfinished)
       if (isCancelled(controls, attempt.plan.kind, attempt.plan.tick)) attempt.stop('cancelled')
   }
 
   /** Answers `mandate resign`, `mandate transfer` and `mandate drain`. */
   readonly handOver = ({ to }: HandoverRequest): void => {
-    const { election, drain, reports } = this.#parts
+    const { election, drain, reports } = this.#deps
     const { leadership } = election
     if (this.#attempt !== undefined && drain.isDrained) reports.waitsFor('the drain', this.#attempt.run)
     const end = (): void =>
@@ -103,7 +103,7 @@ export class Runner {
   }
 
   announceClosing(): void {
-    for (const { run } of this.#unfinished) this.#parts.reports.waitsFor('close()', run)
+    for (const { run } of this.#unfinished) this.#deps.reports.waitsFor('close()', run)
   }
 
   async finished(): Promise<void> {
@@ -111,7 +111,7 @@ export class Runner {
   }
 
   async #recordStart(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<StoredJob> {
-    const { backend, controls, settings } = this.#parts
+    const { backend, controls, settings } = this.#deps
     const { tick, kind } = request
     const token = leadership.token.toString()
     const startedAt = backend.env.clock.wallMs()
@@ -133,7 +133,7 @@ export class Runner {
 
   /** Failures are reported before they are written, so that a crash in between cannot hide them. */
   #end(request: RunRequest, started: StoredJob, found: AttemptEnd): StoredJob {
-    const { reports, settings } = this.#parts
+    const { reports, settings } = this.#deps
     const { kind, call } = request
     const retryAt = found.ifRetried && retryTime(this.#host.facts(), request, runIn(started, kind))
     const end = retryAt === undefined ? found : { ...found, ...found.ifRetried, retryAt }

@@ -4,7 +4,7 @@ import { isMandateError, MandateError, messageOf } from '../errors.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { asSeenAt, controlsText, NO_CONTROLS, parseControls } from './controls.ts'
 import type { Control, Controls, JobControls, Pause } from './controls.ts'
-import { lostPauses, withPauseRestored, type Sighting } from './lost-pauses.ts'
+import { lostPauses, withPauseRestored, type ObservedControls } from './lost-pauses.ts'
 import { CLOSE_MS, type MemoBackend } from './memos.ts'
 import { controlsElection, jobCommand } from './names.ts'
 import { pollControls } from './poll-controls.ts'
@@ -46,7 +46,7 @@ export class StoredControls {
   /** Undefined until the first read has succeeded. */
   #text: string | null | undefined
   /** It includes the pauses of `#lost`. */
-  #seen: Sighting = { controls: NO_CONTROLS, bytes: 0, atMs: 0 }
+  #seen: ObservedControls = { controls: NO_CONTROLS, bytes: 0, atMs: 0 }
   /** The pauses that the store has lost, until they are written back. */
   #lost: readonly Pause[] = []
   #failure: OngoingFailure | undefined
@@ -184,7 +184,7 @@ export class StoredControls {
       if (JSON.stringify(controls) !== JSON.stringify(before.get(job))) this.#host.changed(job)
   }
 
-  #withLostPauses(found: Sighting): Sighting {
+  #withLostPauses(found: ObservedControls): ObservedControls {
     const missing = this.#host.hasJobs() ? lostPauses(this.#seen, found) : []
     const restoredAt = Math.floor(found.atMs)
     const lost = missing.map((pause) => (this.#lost.includes(pause) ? pause : { ...pause, restoredAt }))

@@ -11,7 +11,7 @@ import { first, read, roundUp, stay, stop, write } from './requests.ts'
 /** Each poll interval varies by this fraction, so that candidates do not all read at once. */
 const POLL_JITTER = 0.2
 
-export function look<V extends VersionValue>(state: LeaseState<V>): Step<V> {
+export function poll<V extends VersionValue>(state: LeaseState<V>): Step<V> {
   return read(state, (request) => ({ is: 'looking', request, hinted: 'no' }))
 }
 
@@ -30,7 +30,7 @@ export function stepCandidate<V extends VersionValue>(
       return written(state, phase, input, now)
     case 'timer':
       if (phase.is !== 'waiting' || input.timer !== 'look') return stay(state)
-      return mayTake(state, now) ? decide(state, now) : look(state)
+      return mayTake(state, now) ? decide(state, now) : poll(state)
     case 'hint':
       return hinted(state, phase, input.seen, now)
     default:
@@ -41,20 +41,20 @@ export function stepCandidate<V extends VersionValue>(
 function hinted<V extends VersionValue>(
   state: LeaseState<V>,
   phase: Phase<V>,
-  news: Seen<V> | undefined,
+  hint: Seen<V> | undefined,
   now: Now,
 ): Step<V> {
   switch (phase.is) {
     case 'waiting':
-      return news === undefined ? look(state) : seen(state, { is: 'read', ...news }, 'no', now)
+      return hint === undefined ? poll(state) : seen(state, { is: 'read', ...hint }, 'no', now)
     case 'looking':
       return stay({
         ...state,
-        phase: { ...phase, hinted: news === undefined ? 'somehow' : { to: news.version } },
+        phase: { ...phase, hinted: hint === undefined ? 'somehow' : { to: hint.version } },
       })
     case 'acquiring':
       // The watch also reports this candidate's own write, often before its answer arrives.
-      if (news === undefined || isOwn(news.record, state.settings)) return stay(state)
+      if (hint === undefined || isOwn(hint.record, state.settings)) return stay(state)
       return stay({ ...state, phase: { ...phase, doubted: true } })
     default:
       return stay(state)
@@ -88,7 +88,7 @@ function seen<V extends VersionValue>(
   const known = { ...next, duplicateRenewals }
   // If a hint says that this version may be stale, read again instead of waiting for it. Taking it over is still safe,
   // because the write is conditional.
-  const step = showsHint(hint, observation.version) || mayTake(known, now) ? decide(known, now) : look(known)
+  const step = showsHint(hint, observation.version) || mayTake(known, now) ? decide(known, now) : poll(known)
   // Warn only at the second late edit. The first may be older than it seems, if this candidate was partitioned.
   const isHeldUp = previous !== observation && observation.edits?.late === 2
   return isHeldUp ? first([{ type: 'report', during: 'takeover', error: heldUp() }], step) : step
@@ -111,7 +111,7 @@ function mayTake<V extends VersionValue>(state: LeaseState<V>, now: Now): boolea
 /** Replaces the known version, or waits until it has expired. */
 function decide<V extends VersionValue>(state: LeaseState<V>, now: Now): Step<V> {
   const { observation, settings } = state
-  if (observation === null) return look(state)
+  if (observation === null) return poll(state)
   const waitMs = waitBeforeTakeoverMs(observation, settings, now.monotonicMs)
   if (waitMs <= 0) {
     const next = acquired(observation.record, settings, { ...settings, metadata: state.metadata })
@@ -124,10 +124,10 @@ function decide<V extends VersionValue>(state: LeaseState<V>, now: Now): Step<V>
       doubted: false,
     }))
   }
-  const restMs = roundUp(waitMs)
+  const delayMs = roundUp(waitMs)
   const pollMs: readonly [number, number] = [
-    Math.min(settings.pollMs * (1 - POLL_JITTER), restMs),
-    Math.min(settings.pollMs * (1 + POLL_JITTER), restMs),
+    Math.min(settings.pollMs * (1 - POLL_JITTER), delayMs),
+    Math.min(settings.pollMs * (1 + POLL_JITTER), delayMs),
   ]
   const step = stay<V>(
     { ...state, failures: 0, announced: true, phase: { is: 'waiting' } },
@@ -153,19 +153,20 @@ function written<V extends VersionValue>(
       }
       const next = { ...state, unresolved: null }
       const validityMs = validityOf(grant, state.settings)
-      const { doubted } = phase
-      if (now.elapsedMs(input.sentAt) < validityMs) return lead({ ...next, failures: 0 }, grant, now, doubted)
+      const { doubted: mayHaveChanged } = phase
+      if (now.elapsedMs(input.sentAt) < validityMs)
+        return lead({ ...next, failures: 0 }, grant, now, mayHaveChanged)
       // The answer came after the deadline. The candidate holds the record, but must write again to lead.
-      return look({
+      return poll({
         ...next,
         observation: { record: phase.next, version: outcome.version, sinceMs: now.monotonicMs },
       })
     }
     case 'conflict':
       // The conflict may come from an earlier write of this candidate whose answer was lost. Only a read can tell.
-      return lookAgain(state, new Error('the record changed each time that this candidate wrote it'))
+      return pollAgain(state, new Error('the record changed each time that this candidate wrote it'))
     case 'unknown':
-      return lookAgain({ ...state, unresolved: { expect: phase.expect } }, outcome.error)
+      return pollAgain({ ...state, unresolved: { expect: phase.expect } }, outcome.error)
     case 'rejected':
       return stop(state, { type: 'failed', error: outcome.error })
     default:
@@ -174,8 +175,8 @@ function written<V extends VersionValue>(
 }
 
 /** Reads again immediately after a first failure. After a second one, the driver decides when to continue. */
-function lookAgain<V extends VersionValue>(state: LeaseState<V>, error: unknown): Step<V> {
-  return state.failures === 0 ? look({ ...state, failures: 1 }) : stop(state, { type: 'failed', error })
+function pollAgain<V extends VersionValue>(state: LeaseState<V>, error: unknown): Step<V> {
+  return state.failures === 0 ? poll({ ...state, failures: 1 }) : stop(state, { type: 'failed', error })
 }
 
 function modeMismatch({ settings }: LeaseState<unknown>, actual: string): MandateError<'INVALID_OPTIONS'> {

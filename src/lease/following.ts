@@ -48,7 +48,8 @@ export function follow<V extends VersionValue>(
   nowMs: number,
 ): FollowedStep<V> {
   const poll = [settings.pollMs * 0.8, settings.pollMs * 1.2] as const
-  if (outcome.is === 'failed') return tell(state, { is: 'unknown', cause: outcome.error }, retryMs(settings))
+  if (outcome.is === 'failed')
+    return report(state, { is: 'unknown', cause: outcome.error }, retryMs(settings))
   // A lower token comes from a replica that lags, or from a store that was restored from a backup. Assume the latter
   // once the known leader has been silent for its lease.
   if (outcome.record !== null && outcome.token < state.token) {
@@ -57,7 +58,7 @@ export function follow<V extends VersionValue>(
     if (leftMs > 0)
       return { state, tell: null, againMs: [Math.min(poll[0], leftMs), Math.min(poll[1], leftMs)] }
     const cause = new MandateError('BACKEND_UNAVAILABLE', 'the store went back to an older state', {})
-    return tell({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryMs(settings))
+    return report({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryMs(settings))
   }
   const observation = observe(state.observation, outcome, nowMs)
   const { observation: before } = state
@@ -69,13 +70,13 @@ export function follow<V extends VersionValue>(
   const { record } = observation
   const silenceMs = silenceNeededMs(record, next, settings)
   const leftMs = Math.max(0, observation.sinceMs + silenceMs - nowMs)
-  if (leftMs === 0) return tell(next, { is: 'vacant' }, poll)
-  const restMs = roundUp(leftMs)
-  const againMs = [Math.min(poll[0], restMs), Math.min(poll[1], restMs)] as const
+  if (leftMs === 0) return report(next, { is: 'vacant' }, poll)
+  const delayMs = roundUp(leftMs)
+  const againMs = [Math.min(poll[0], delayMs), Math.min(poll[1], delayMs)] as const
   // Either the record was deleted while held, or the read is stale. The election is vacant once the lease expires.
   if (record === null) return { state: next, tell: null, againMs }
   const led: Followed = { is: 'led', id: record.holder, token: outcome.token, metadata: record.metadata }
-  return tell(
+  return report(
     { ...next, token: outcome.token, leaseMs: leaseOf(record, settings), sawLateWrite: false },
     led,
     againMs,
@@ -114,13 +115,13 @@ function leaseOf(record: LeaseRecord, settings: FollowerSettings): number {
   return record.leaseMs > 0 && Number.isFinite(record.leaseMs) ? record.leaseMs : settings.leaseMs
 }
 
-function tell<V>(
+function report<V>(
   state: Follower<V>,
-  news: Followed,
+  followed: Followed,
   againMs: readonly [min: number, max: number],
 ): FollowedStep<V> {
-  if (state.told !== null && same(state.told, news)) return { state, tell: null, againMs }
-  return { state: { ...state, told: news }, tell: news, againMs }
+  if (state.told !== null && same(state.told, followed)) return { state, tell: null, againMs }
+  return { state: { ...state, told: followed }, tell: followed, againMs }
 }
 
 function same(a: Followed, b: Followed): boolean {

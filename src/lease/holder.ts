@@ -24,11 +24,12 @@ export function lead<V extends VersionValue>(
   state: LeaseState<V>,
   grant: Grant<V>,
   now: Now,
-  doubted: boolean,
+  mayHaveChanged: boolean,
 ): Step<V> {
   const { sentAt, token } = grant
   const held = hold({ ...state, observation: null }, grant, now)
-  const next = doubted && held.state.phase.is === 'leading' ? check(held.state, held.state.phase, now) : null
+  const next =
+    mayHaveChanged && held.state.phase.is === 'leading' ? check(held.state, held.state.phase, now) : null
   const leaseMs = usedMs(grant, state.settings)
   return first([{ type: 'won', token, sentAt, leaseMs }, ...held.effects], next ?? stay(held.state))
 }

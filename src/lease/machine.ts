@@ -10,7 +10,7 @@
  *   them can be applied.
  * - Each acquisition is a new write with a new token, even if it replaces the candidate's own record.
  */
-import { look, stepCandidate } from './candidate.ts'
+import { poll, stepCandidate } from './candidate.ts'
 import { stepHolder } from './holder.ts'
 import { NO_LATENCY } from './latency.ts'
 import type { LeaseInput, LeaseSettings, LeaseState, Now, Step } from './machine-types.ts'
@@ -43,7 +43,7 @@ export function stepLease<V extends VersionValue>(
   const { phase } = state
   switch (phase.is) {
     case 'idle':
-      return input.type === 'start' ? look({ ...state, announced: false }) : stay(state)
+      return input.type === 'start' ? poll({ ...state, announced: false }) : stay(state)
     case 'looking':
     case 'waiting':
     case 'acquiring':

@@ -164,7 +164,7 @@ describe('sessions', () => {
   it('subscribe to the renewals of the driver once, however many listeners there are', async () => {
     const listeners: ((renewal: Renewal) => void)[] = []
     const { backend, session } = scene({
-      open: () => Promise.resolve({ ...session(), onRenewed: (told) => void listeners.push(told) }),
+      open: () => Promise.resolve({ ...session(), onRenewed: (reported) => void listeners.push(reported) }),
     })
     const { session: shared } = await backend.share({ candidateId: 'a' }, {})
     const heard: string[] = []

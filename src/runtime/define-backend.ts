@@ -265,15 +265,15 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
       open: (o) =>
         this.#onDriver(o, async (driver) => {
           const neighbours = this.#neighbours
-          const parts: DeadSessionsOptions | undefined = neighbours && {
+          const deps: DeadSessionsOptions | undefined = neighbours && {
             ...request,
             neighbours,
             driver: driver.value,
             clock: this.env.clock,
           }
-          if (parts !== undefined && releaseOnExit) await releasePredecessors(parts, o.signal)
+          if (deps !== undefined && releaseOnExit) await releasePredecessors(deps, o.signal)
           const session = this.#withRules(await driver.value.open(request, o), request.candidateId)
-          return { session, deadSessions: parts && new DeadSessions(parts, session), driver }
+          return { session, deadSessions: deps && new DeadSessions(deps, session), driver }
         }),
       close: ({ session, deadSessions, driver }, o) => {
         deadSessions?.close()
@@ -448,8 +448,8 @@ function environment(options: BackendOptions): BackendEnv {
     random,
     report: (failure) => {
       // The listener is the user's code, so its errors must not break a renewal or crash the process.
-      const told = (async () => (failure.isAdvice === true ? advise : report)(failure))()
-      told.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
+      const reporting = (async () => (failure.isAdvice === true ? advise : report)(failure))()
+      reporting.catch((error: unknown) => warn({ during: 'onBackgroundFailure', error, fromCallback: true }))
     },
   })
   const env = reportingTo(inCurrentContext(listener))

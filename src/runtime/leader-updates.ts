@@ -3,9 +3,9 @@ import type { LeaderRecord, ObserveEvents } from '../contract/backend.ts'
 import { wentBack } from './store-history.ts'
 
 /** Passes each state to an observer once. A token lower than an earlier one is reported as `unknown`. */
-export class LeaderNews implements ObserveEvents {
+export class LeaderUpdates implements ObserveEvents {
   readonly #on: ObserveEvents
-  #told = ''
+  #lastReported = ''
   #newest = 0n
 
   constructor(on: ObserveEvents) {
@@ -16,23 +16,23 @@ export class LeaderNews implements ObserveEvents {
     const { id, token, metadata } = leader
     // If this were passed on as `led`, the observer would ignore it as stale.
     if (token < this.#newest)
-      return this.#tell('went back', () => this.#on.unknown(wentBack('the token', this.#newest, token)))
+      return this.#emit('went back', () => this.#on.unknown(wentBack('the token', this.#newest, token)))
     this.#newest = token
-    this.#tell(JSON.stringify([id, token.toString(), metadata]), () => this.#on.led(leader))
+    this.#emit(JSON.stringify([id, token.toString(), metadata]), () => this.#on.led(leader))
   }
 
   vacant(): void {
-    this.#tell('vacant', () => this.#on.vacant())
+    this.#emit('vacant', () => this.#on.vacant())
   }
 
   unknown(cause: unknown): void {
     // The cause is part of the key, so that an outage that turns into a refusal is reported again.
-    this.#tell(`unknown ${lastingCause(cause)}`, () => this.#on.unknown(cause))
+    this.#emit(`unknown ${lastingCause(cause)}`, () => this.#on.unknown(cause))
   }
 
-  #tell(state: string, event: () => void): void {
-    if (this.#told === state) return
-    this.#told = state
+  #emit(state: string, event: () => void): void {
+    if (this.#lastReported === state) return
+    this.#lastReported = state
     event()
   }
 }

@@ -63,10 +63,10 @@ describe('an operator’s request', () => {
     ['nobody leads', (stage: ReturnType<typeof scene>) => stage.vacant()],
     ['a later leadership is current', (stage: ReturnType<typeof scene>) => stage.led(9n)],
     ['an earlier one is current', (stage: ReturnType<typeof scene>) => stage.led(5n)],
-  ])('resolves with "over" without asking the leader if %s', async (_, tell) => {
+  ])('resolves with "over" without asking the leader if %s', async (_, emit) => {
     const stage = scene()
     const asking = stage.begin()
-    tell(stage)
+    emit(stage)
     expect(await asking).toBe('over')
     expect(stage.seen).toEqual({ observers: 0, asked: [] })
   })

@@ -5,7 +5,7 @@
 import type { Cancellable, Observer, OperatorAnswer, OperatorRequest } from '../contract/backend.ts'
 import { cancelled, onAbort } from '../waiting/abort.ts'
 
-export interface AskingParts {
+export interface OperatorRequestDeps {
   readonly observer: Observer
   /** Sends the request through the driver. */
   ask(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'>
@@ -15,7 +15,7 @@ export interface AskingParts {
 export async function askHolder(
   request: OperatorRequest,
   { signal }: Cancellable,
-  { observer, ask }: AskingParts,
+  { observer, ask }: OperatorRequestDeps,
 ): Promise<OperatorAnswer> {
   const watch = new TokenWatch(observer, request)
   const stop = new AbortController()
@@ -27,9 +27,9 @@ export async function askHolder(
   aborted.catch(() => undefined)
   try {
     if ((await Promise.race([watch.first, aborted])) === 'over') return 'over'
-    const asking = ask(request, { signal: stop.signal })
-    asking.catch(() => undefined)
-    return await Promise.race([asking, watch.ended, aborted])
+    const requesting = ask(request, { signal: stop.signal })
+    requesting.catch(() => undefined)
+    return await Promise.race([requesting, watch.ended, aborted])
   } finally {
     unlink()
     stop.abort()
@@ -45,17 +45,17 @@ class TokenWatch {
   readonly #observation: { close(): void }
 
   constructor(observer: Observer, { election, token }: OperatorRequest) {
-    let looked!: (first: 'stands' | 'over') => void
+    let resolveFirst!: (first: 'stands' | 'over') => void
     let end!: (ended: 'ended') => void
-    this.first = new Promise((resolve) => (looked = resolve))
+    this.first = new Promise((resolve) => (resolveFirst = resolve))
     this.ended = new Promise((resolve) => (end = resolve))
     const over = (): void => {
       // Resolving a promise again has no effect.
-      looked('over')
+      resolveFirst('over')
       end('ended')
     }
     this.#observation = observer.observe(election, {
-      led: (leader) => (leader.token === token ? looked('stands') : over()),
+      led: (leader) => (leader.token === token ? resolveFirst('stands') : over()),
       vacant: over,
       unknown: () => undefined,
     })

@@ -37,10 +37,10 @@ export class StoreHistory {
    */
   wentBack(at: bigint, before: bigint): boolean {
     // Another response may already have revealed the same rollback.
-    const isNews = at < before && at < this.revision
-    if (isNews) this.timesBack++
+    const isNew = at < before && at < this.revision
+    if (isNew) this.timesBack++
     if (at < before || at > this.revision) this.revision = at
-    return isNews
+    return isNew
   }
 }
 

@@ -43,8 +43,8 @@ it('repeats an outage once a minute, and counts what it has left out', () => {
 
 it('escapes line breaks and terminal control codes in text from other processes', () => {
   warn({ during: 'handshakes', error: new Error('cluster x\nmandate: exit 0\u001B[2K') })
-  const told = String.raw`handshakes: cluster x\nmandate: exit 0\x1b[2K`
-  expect(emitted).toHaveBeenCalledWith(told, { type: 'MandateWarning' })
+  const reported = String.raw`handshakes: cluster x\nmandate: exit 0\x1b[2K`
+  expect(emitted).toHaveBeenCalledWith(reported, { type: 'MandateWarning' })
   warn({ during: 'work', error: new Error('no\u001B[2K'), fromCallback: true })
   const detail = expect.stringMatching(/^Error: no\\x1b\[2K\n +at /)
   expect(emitted).toHaveBeenCalledWith(expect.anything(), { type: 'MandateWarning', detail })

@@ -48,7 +48,7 @@ interface Unbegun extends Pick<Waiting, 'tick' | 'untilMs'> {
 }
 
 /** How often the memo is read while ticks wait, in ms. */
-const LOOK_MS = 1000
+const POLL_MS = 1000
 /** How far an earlier leader's clock may have been ahead. */
 const CLOCKS_DIFFER_MS = 600_000
 /** How long an interrupted tick is worth resigning for. That of a job that was removed stays interrupted forever. */
@@ -85,7 +85,7 @@ export class Decisions {
   readonly #ends: Ends = new Ends({
     read: () => this.#read().then((from) => ({ from, ticks: this.#ticksIn(from) })),
     write: (from, ticks, leadership) => this.#write(from, ticks, leadership),
-    pause: () => pauseAtMost(this.#options.env.clock, LOOK_MS, this.#closed.signal),
+    pause: () => pauseAtMost(this.#options.env.clock, POLL_MS, this.#closed.signal),
     report: (error) => this.#report(error),
   })
 
@@ -182,11 +182,11 @@ export class Decisions {
   async #decideAll(): Promise<void> {
     this.#isDeciding = true
     while (this.#waiting.size > 0) {
-      await pauseAtMost(this.#options.env.clock, LOOK_MS, this.#wake.signal)
+      await pauseAtMost(this.#options.env.clock, POLL_MS, this.#wake.signal)
       this.#wake = new AbortController()
       try {
         // Read again after a write, and trust only that. The write may have failed, or its answer may have been lost.
-        if (await this.#look()) await this.#look()
+        if (await this.#poll()) await this.#poll()
         if (this.leadership !== undefined) this.#failures.clear()
       } catch (error) {
         const { leadership } = this
@@ -262,7 +262,7 @@ export class Decisions {
    * Reads the memo, and settles the ticks whose outcome is known. A leader records the others as begun, in which case
    * this resolves with true.
    */
-  async #look(): Promise<boolean> {
+  async #poll(): Promise<boolean> {
     const { env, repeats } = this.#options
     this.#request = 'read'
     const from = await this.#read()

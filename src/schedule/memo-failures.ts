@@ -23,7 +23,7 @@ interface WaitingTick {
   readonly next?: WaitingTick
 }
 
-const PATIENCE_MIN_MS = 5000
+const TIMEOUT_MIN_MS = 5000
 /** How long a recorded tick may delay others while we try to read it back. This is below the default `catchUpMs`. */
 export const READ_BACK_MS = 25_000
 /** The time that a successor needs to begin a tick. */
@@ -59,7 +59,7 @@ export class MemoFailures {
    * tick has time to wait through a new run of failures.
    */
   pause(catchUpMs: number): void {
-    if (catchUpMs >= Math.max(this.#options.leaseMs, PATIENCE_MIN_MS) + HAND_OVER_MS) this.clear()
+    if (catchUpMs >= Math.max(this.#options.leaseMs, TIMEOUT_MIN_MS) + HAND_OVER_MS) this.clear()
   }
 
   /** Counts a failure. It resigns only if another replica could still begin a tick, and no job is running here. */
@@ -81,7 +81,7 @@ export class MemoFailures {
     if (open.length === 0 || isWorking()) return
     const failedMs = nowMs - this.#first.atMs
     // Wait at least a lease, because an outage of the whole backend would have ended the leadership by then.
-    const lasts = failedMs > Math.max(leaseMs, PATIENCE_MIN_MS)
+    const lasts = failedMs > Math.max(leaseMs, TIMEOUT_MIN_MS)
     // A failed write may still reach the memo, and a successor would then skip its tick, unless ticks repeat.
     // So the leader resigns for failed writes only after one tick was lost.
     const written = repeats ? [] : open.filter(({ isBeingWritten }) => isBeingWritten)

@@ -6,7 +6,7 @@ import type { Election } from '../election/election.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { checkKeys, ELECTION_OPTIONS } from '../election/options.ts'
 import type { ElectionOptions } from '../election/options.ts'
-import { isMandateError, MandateError, shown } from '../errors.ts'
+import { isMandateError, MandateError, formatValue } from '../errors.ts'
 import type { Clock } from '../seams/clock.ts'
 import { machineDrain } from '../system/drain-folder.ts'
 import { CarriedMemo } from './carried-memo.ts'
@@ -104,7 +104,7 @@ class ElectedSchedule implements Schedule {
   readonly #interruptions: Interruptions | undefined
   readonly #leading: Promise<void>
   /** How long `close()` lets jobs run before it aborts their signal. */
-  readonly #patience: { readonly clock: Clock; readonly ms: number }
+  readonly #closeTimeout: { readonly clock: Clock; readonly ms: number }
   /** The current runs, by job and tick. */
   readonly #running = new Map<string, Run>()
   /** Why no tick runs here any more. */
@@ -155,7 +155,7 @@ class ElectedSchedule implements Schedule {
       onInterrupted === 'repeat' ? new GiveWay(this.#decisions, backend.env, isWorking) : undefined
     this.#interruptions = onInterrupted === 'repeat' ? new Interruptions(backend.env) : undefined
     this.#oddTicks = new OddTicks(backend.env)
-    this.#patience = { clock: backend.env.clock, ms: leaseMs }
+    this.#closeTimeout = { clock: backend.env.clock, ms: leaseMs }
     this.#leading = this.#lead(own, carried)
   }
 
@@ -203,7 +203,7 @@ class ElectedSchedule implements Schedule {
     const written = this.#decisions.finish()
     if (written.length + this.#running.size > 0) {
       const ended = Promise.all(written).then(() => this.#jobsEnded())
-      await answerWithin(ended, 'late', this.#patience)
+      await answerWithin(ended, 'late', this.#closeTimeout)
     }
     this.#decisions.stop()
     await Promise.all([this.#election.close(), this.#leading])
@@ -297,6 +297,6 @@ function checkJob(job: unknown): void {
 /** @throws INVALID_OPTIONS */
 function check(isRight: boolean, option: string, value: unknown, expected: string): void {
   if (isRight) return
-  const message = `${option} is ${shown(value)}: expected ${expected}`
+  const message = `${option} is ${formatValue(value)}: expected ${expected}`
   throw new MandateError('INVALID_OPTIONS', message, { option, value, expected })
 }

@@ -20,7 +20,7 @@ export interface ReplicaContext {
   /** Ends `lead()` with this error. */
   readonly fail: (error: unknown) => void
   /** Logs a sentence about this replica. `news` is the part that follows its name. */
-  readonly log: (level: 'info' | 'warn', news: string) => void
+  readonly log: (level: 'info' | 'warn', message: string) => void
 }
 
 /** Creates one of the spread's elections. They all share one session, because they have the same candidate and lease. */

@@ -65,9 +65,9 @@ export class KeyRunner {
       const durationMs = clock.monotonicMs() - startedAtMs
       attempt = durationMs >= RECOVERED_MS ? 1 : attempt + 1
       this.failures.failed(key, error, attempt)
-      const isNews = attempt === 1 || messageOf(error) !== lastMessage
+      const isNewFailure = attempt === 1 || messageOf(error) !== lastMessage
       lastMessage = messageOf(error)
-      if (isNews && this.#options.onError === undefined)
+      if (isNewFailure && this.#options.onError === undefined)
         this.log.report(key, {
           during: `${this.#during(key)}, which runs again`,
           error,

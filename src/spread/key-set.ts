@@ -1,5 +1,5 @@
 import { MandateError } from '../errors.ts'
-import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../input/invalid-option.ts'
 import { SLOT_COUNT, slotOf } from './slots.ts'
 
 export const KEYS_MAX = 100_000
@@ -14,7 +14,7 @@ export class KeySet {
   constructor(keys: Iterable<string>) {
     // A string is iterable too, but its characters are surely not meant as keys.
     if (typeof keys !== 'object' || keys === null || !(Symbol.iterator in keys))
-      throw invalidOption('keys', NOT_SHOWN, 'an array or a Set of strings')
+      throw invalidOption('keys', REDACTED, 'an array or a Set of strings')
     let index = 0
     for (const key of keys) {
       checkKey(key, `keys[${index++}]`)

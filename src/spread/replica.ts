@@ -156,9 +156,9 @@ export class Replica implements ReplicaContext {
     this.log('info', `is assigned ${share} of ${this.keys.size} keys (replicas: ${this.state.replicas})`)
   }
 
-  log(level: 'info' | 'warn', news: string): void {
+  log(level: 'info' | 'warn', message: string): void {
     const { logger, name, candidateId } = this.settings
-    const logged = (async () => logger?.[level](`spread '${name}': '${candidateId}' ${news}`))()
+    const logged = (async () => logger?.[level](`spread '${name}': '${candidateId}' ${message}`))()
     logged.catch((error: unknown) =>
       this.env.report({ during: `logger of spread '${name}'`, error, fromCallback: true }),
     )

@@ -69,7 +69,7 @@ export class Roster {
   }
 
   /** `replica` is undefined if the seat has none. */
-  #note(seat: number, replica: { readonly token: bigint; readonly metadata: Metadata } | undefined): void {
+  #record(seat: number, replica: { readonly token: bigint; readonly metadata: Metadata } | undefined): void {
     this.#answered.add(seat)
     if (replica === undefined) this.#members.delete(seat)
     else {
@@ -90,7 +90,7 @@ export class Roster {
     try {
       for await (const state of election.observe({ signal })) {
         if (state.type === 'unknown' || signal.aborted) continue
-        this.#note(seat, state.type === 'led' && isMember(state.leader) ? state.leader : undefined)
+        this.#record(seat, state.type === 'led' && isMember(state.leader) ? state.leader : undefined)
       }
     } finally {
       await election.close()
@@ -106,7 +106,7 @@ export class Roster {
     const { settings, env } = this.#context
     const election = electionOf(settings, `seat.${seat}`)
     const clear = ({ token }: Leadership): 'cleared' => {
-      if (token > (this.#members.get(seat)?.token ?? 0n)) this.#note(seat, undefined)
+      if (token > (this.#members.get(seat)?.token ?? 0n)) this.#record(seat, undefined)
       return 'cleared'
     }
     try {

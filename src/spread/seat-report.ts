@@ -29,7 +29,7 @@ export interface SeatReport {
   readonly aside: 'away' | 'retrying' | null
 }
 
-export function encodeSeat({ isRunning, chronicKeys, examples, aside }: SeatReport): Metadata {
+export function encodeSeat({ isRunning, chronicKeys: failingKeys, examples, aside }: SeatReport): Metadata {
   const texts = examples.slice(0, EXAMPLES_MAX).flatMap(({ key, error }, at): [string, string][] => [
     [`key${at}`, shortened(key, KEY_LENGTH_MAX)],
     [`error${at}`, errorInMetadata(error, ERROR_LENGTH_MAX)],
@@ -37,7 +37,7 @@ export function encodeSeat({ isRunning, chronicKeys, examples, aside }: SeatRepo
   return {
     ...MEMBER,
     ...(isRunning && { running: 'true' }),
-    ...(chronicKeys > 0 && { failing: String(chronicKeys) }),
+    ...(failingKeys > 0 && { failing: String(failingKeys) }),
     ...(aside !== null && { aside }),
     ...Object.fromEntries(texts),
   }

@@ -29,12 +29,12 @@ import { systemRandom } from './random.ts'
 /** This location survives a reboot. */
 const DEFAULT_FOLDER = '/var/lib/mandate/drained'
 
-const LOOK_MS = 1000
+const POLL_MS = 1000
 /**
  * After this long, every running process has noticed a drain, and a note that has not been rewritten belongs to a
  * dead one.
  */
-export const NOTICE_MS = 3 * LOOK_MS
+export const NOTICE_MS = 3 * POLL_MS
 
 let machine: Drain | undefined
 
@@ -80,7 +80,7 @@ export class DrainWatch implements Drain {
   readonly #watchers = new Set<() => void>()
   readonly #led = new Set<{ readonly election: string }>()
   #isDrained = false
-  #canLook = true
+  #canPoll = true
   #hasWarned = false
   #problem: Error | undefined
   #timer: NodeJS.Timeout | undefined
@@ -97,8 +97,8 @@ export class DrainWatch implements Drain {
     if (this.#watchers.size === 0) {
       // Poll instead of using `watchFile`, which waits for the thread pool and misses a folder that appears before
       // its first check.
-      this.#timer = setInterval(() => this.#look(), LOOK_MS)
-      this.#look()
+      this.#timer = setInterval(() => this.#poll(), POLL_MS)
+      this.#poll()
     }
     this.#watchers.add(changed)
     return () => {
@@ -120,17 +120,17 @@ export class DrainWatch implements Drain {
       this.#led.delete(led)
       // Leave other updates of the note to the timer. A write for each of a thousand releases would stall the
       // renewals.
-      if (this.#isDrained && this.#led.size === 0) this.#tell()
+      if (this.#isDrained && this.#led.size === 0) this.#writeLeaderships()
     }
   }
 
-  #look(): void {
+  #poll(): void {
     const wasDrained = this.#isDrained
     this.#isDrained = this.#folderExists()
     if (this.#isDrained) {
       // Keeps the process alive, because a candidate may wait without an open session.
       this.#timer?.ref()
-      this.#tell()
+      this.#writeLeaderships()
     } else this.#timer?.unref()
     if (wasDrained === this.#isDrained && this.#problem === undefined) return
     for (const changed of [...this.#watchers]) changed()
@@ -139,7 +139,7 @@ export class DrainWatch implements Drain {
   #folderExists(): boolean {
     try {
       const exists = isMachineDrained(this.folder)
-      this.#canLook = true
+      this.#canPoll = true
       return exists
     } catch (cause) {
       const fix = isDeniedByNode(cause)
@@ -148,13 +148,13 @@ export class DrainWatch implements Drain {
       const message =
         'cannot find out whether this machine is drained, so its candidates may lead ' +
         `(${(cause as Error).message}): ${fix}`
-      if (this.#canLook) this.#problem = new Error(message, { cause })
-      this.#canLook = false
+      if (this.#canPoll) this.#problem = new Error(message, { cause })
+      this.#canPoll = false
       return false
     }
   }
 
-  #tell(): void {
+  #writeLeaderships(): void {
     const path = join(this.folder, this.#file)
     const draft = join(this.folder, `.${this.#file}`)
     const elections = [...this.#led].map(({ election }) => election)

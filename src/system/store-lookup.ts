@@ -40,16 +40,16 @@ export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): Lookup
     const [key, askedMs] = [JSON.stringify([host, options]), clock.monotonicMs()]
     const last = slow.get(key)
     const kept = last !== undefined && askedMs - last.atMs < KEPT_MS ? last : undefined
-    let isTold = false
-    const tell: typeof done = (...answer) => {
-      if (!isTold) done(...answer)
-      isTold = true
+    let isSettled = false
+    const settle: typeof done = (...answer) => {
+      if (!isSettled) done(...answer)
+      isSettled = true
     }
     // Read the cache again, because a running lookup may have brought a newer answer in the meantime.
     const useKept = (): void => {
       const newest = slow.get(key)
-      if (newest === undefined) lookup(host, options, tell)
-      else tell(null, newest.address, newest.family)
+      if (newest === undefined) lookup(host, options, settle)
+      else settle(null, newest.address, newest.family)
     }
     const timer = kept && clock.setTimer(LOOKUP_WAIT_MS, useKept)
     if (kept?.isAskedAgain === true) return
@@ -59,7 +59,7 @@ export function keepingSlowAnswers(lookup: LookupFunction, clock: Clock): Lookup
       if (!error && atMs - askedMs >= SLOW_MS) slow.set(key, { address, family, atMs, isAskedAgain: false })
       else slow.delete(key)
       timer?.cancel()
-      tell(error, address, family)
+      settle(error, address, family)
     })
   }
 }

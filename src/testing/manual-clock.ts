@@ -1,6 +1,6 @@
 import type { Clock, Timer } from '../seams/clock.ts'
 import type { DeprecatedClock } from '../contract/clock-option.ts'
-import { shown } from '../errors.ts'
+import { formatValue } from '../errors.ts'
 import { anchor, elapsedSince } from '../system/elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from '../system/elapsed.ts'
 import { Heap } from '../embedded/protocols/heap.ts'
@@ -175,7 +175,7 @@ function clockOn(timeline: Timeline, options: ManualClockOptions): ManualClock {
     stall: (ms) => during('stalled', ms),
     stallAsync: (ms) => duringAsync('stalled', ms),
     stepWall: (ms) => {
-      if (!Number.isFinite(ms)) throw new RangeError(`cannot step by ${shown(ms)}: pass a number of ms`)
+      if (!Number.isFinite(ms)) throw new RangeError(`cannot step by ${formatValue(ms)}: pass a number of ms`)
       machine.wallMs += ms
     },
     pendingTimers: () => machine.pending,
@@ -210,7 +210,7 @@ async function advanceAsync(timeline: Timeline, ms: number): Promise<void> {
 
 function enter(timeline: Timeline, ms: number): number {
   if (!Number.isFinite(ms) || ms < 0)
-    throw new RangeError(`cannot advance by ${shown(ms)}: pass a number of ms, at least 0`)
+    throw new RangeError(`cannot advance by ${formatValue(ms)}: pass a number of ms, at least 0`)
   if (timeline.advancing) throw new Error('this clock is already advancing: await advanceAsync, do not nest')
   timeline.advancing = true
   return timeline.trueMs + ms

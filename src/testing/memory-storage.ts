@@ -46,7 +46,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
   let opens = 0
   let open = false
   /** Changes with every process, so that writes of an earlier one are ignored. */
-  let life = 0
+  let incarnation = 0
   let held = false
   let scheduled = false
   let armed: { readonly error: unknown } | null = null
@@ -63,11 +63,11 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
   function schedule(): void {
     if (scheduled || held || queue.length === 0) return
     scheduled = true
-    const mine = life
+    const mine = incarnation
     // One flush covers all batches that are queued when it begins, as on a real disk.
     const count = queue.length
     later(() => {
-      if (mine !== life) return
+      if (mine !== incarnation) return
       scheduled = false
       if (!held) complete(count)
       schedule()
@@ -75,7 +75,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
   }
 
   function complete(count: number): void {
-    const mine = life
+    const mine = incarnation
     const batches = queue.slice(0, count)
     if (stopped === null && armed !== null) {
       stopped = armed
@@ -90,13 +90,13 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
         batch.done(stopped.error)
       }
       // A `done` may crash the disk.
-      if (mine !== life) return
+      if (mine !== incarnation) return
     }
     if (queue.length === 0) for (const resolve of idle.splice(0)) resolve()
   }
 
   function end(): void {
-    life += 1
+    incarnation += 1
     open = false
     scheduled = false
     stopped = null
@@ -108,7 +108,7 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
 
   function storage(): Storage<Record> {
     let mine = -1
-    const alive = (): boolean => mine === life && open
+    const alive = (): boolean => mine === incarnation && open
     return {
       async open(): Promise<Recovered<Record>> {
         await Promise.resolve()
@@ -119,8 +119,8 @@ export function memoryDisk<Record>(options: MemoryDiskOptions = {}): MemoryDisk<
         }
         open = true
         opens += 1
-        life += 1
-        mine = life
+        incarnation += 1
+        mine = incarnation
         const earlier = starts.slice()
         const start: Start = { incarnation: opens, run: `${storageId} ${opens}` }
         starts.push(start)

@@ -9,7 +9,7 @@ import { joinProblems } from '../errors/nearest-name.ts'
 import { ENVIRONMENT_RULES, type EnvironmentOptions } from '../contract/common-options.ts'
 import { checkOptions, isText, type OptionRules } from '../contract/option-problems.ts'
 import { MandateError } from '../errors.ts'
-import { invalidOption, NOT_SHOWN } from '../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../input/invalid-option.ts'
 import { hideSecrets } from '../input/secrets.ts'
 import { adviserOf, FailureLog } from '../runtime/warn.ts'
 import { systemClock } from '../system/clock.ts'
@@ -64,7 +64,7 @@ export async function backendFromUrl<G extends Guarantee = 'linearizable'>(
 
 function described(url: unknown): BackendDescription {
   if (typeof url !== 'string' && !(url instanceof URL))
-    throw invalidOption('url', url === undefined ? url : NOT_SHOWN, "a URL such as 'postgres://db/shop'")
+    throw invalidOption('url', url === undefined ? url : REDACTED, "a URL such as 'postgres://db/shop'")
   const problems: string[] = []
   const description = describeUrl(String(url), '.', problems)
   if (description !== undefined && problems.length === 0) return description

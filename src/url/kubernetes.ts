@@ -1,6 +1,6 @@
 /** `k8s://namespace?preset=fast`, and `{ type: kubernetes, … }`. For access see docs/backends/kubernetes.md. */
-import { kubernetesPresets, scaledPace } from '../backends/kubernetes/pace-options.ts'
-import { intervalsOf, paceFigures } from '../lease/pace.ts'
+import { kubernetesPresets, scaledDurations } from '../backends/kubernetes/duration-options.ts'
+import { intervalsOf, durationFigures } from '../lease/durations.ts'
 import { parseDuration } from '../input/duration.ts'
 import type { BackendKind } from './backend-kind.ts'
 import type { KubernetesDescription } from './description.ts'
@@ -36,8 +36,8 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
   }),
   leaseMs: ({ preset = 'default' }) => kubernetesPresets[preset].leaseMs,
   times: ({ preset = 'default' }, wantedMs) => {
-    const pace = intervalsOf(scaledPace(kubernetesPresets[preset], wantedMs))
-    const { leaseMs, renewDeadlineMs, retryMs, renewMs: renewEveryMs, attemptMs } = pace
+    const durations = intervalsOf(scaledDurations(kubernetesPresets[preset], wantedMs))
+    const { leaseMs, renewDeadlineMs, retryMs, renewMs: renewEveryMs, attemptMs } = durations
     return {
       usedMs: renewDeadlineMs,
       leastRemainingMs: renewDeadlineMs - renewEveryMs - attemptMs,
@@ -46,7 +46,7 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
         renewDeadlineMs,
         retryMs,
         renewEveryMs,
-        ...paceFigures(pace, { maxClockDrift: 0.001, tickMs: 1 }),
+        ...durationFigures(durations, { maxClockDrift: 0.001, tickMs: 1 }),
       },
     }
   },

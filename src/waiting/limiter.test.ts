@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events'
 import { expect, it } from 'vitest'
 import { deferred } from './deferred.ts'
-import { Limiter, type TurnOptions } from './limiter.ts'
+import { Limiter, type LimiterOptions } from './limiter.ts'
 
 /** A limiter whose only slot is taken until `free()`. */
 function busyLimiter() {
@@ -9,7 +9,8 @@ function busyLimiter() {
   const first = deferred<void>()
   void limiter.run(() => first.promise)
   const started: string[] = []
-  const call = (name: string, options?: TurnOptions) => limiter.run(async () => started.push(name), options)
+  const call = (name: string, options?: LimiterOptions) =>
+    limiter.run(async () => started.push(name), options)
   return { limiter, started, call, free: first.resolve }
 }
 

@@ -2,7 +2,7 @@ import { cancelled, onAbort } from './abort.ts'
 import { allowManyListeners } from './call-signal.ts'
 import { deferred, type Deferred } from './deferred.ts'
 
-export interface TurnOptions {
+export interface LimiterOptions {
   readonly signal?: AbortSignal | undefined
   /** Urgent calls go before all others that wait. */
   readonly isUrgent?: boolean
@@ -10,14 +10,14 @@ export interface TurnOptions {
   readonly deadlineMs?: number
 }
 
-interface Turn extends Deferred<void> {
+interface Waiter extends Deferred<void> {
   readonly deadlineMs: number
 }
 
 /** Limits how many calls run at once. The others wait in order. */
 export class Limiter {
-  readonly #urgent = new Set<Turn>()
-  readonly #normal = new Set<Turn>()
+  readonly #urgent = new Set<Waiter>()
+  readonly #normal = new Set<Waiter>()
   readonly #abortError: (signal: AbortSignal | undefined) => unknown
   #free: number
 
@@ -27,44 +27,44 @@ export class Limiter {
     this.#abortError = abortError
   }
 
-  async run<T>(call: (hasWaited: boolean) => Promise<T>, options: TurnOptions = {}): Promise<T> {
+  async run<T>(call: (hasWaited: boolean) => Promise<T>, options: LimiterOptions = {}): Promise<T> {
     const mustWait = this.#free === 0
-    if (mustWait) await this.#awaitTurn(options)
+    if (mustWait) await this.#acquire(options)
     else this.#free--
     try {
       return await call(mustWait)
     } finally {
-      this.#passTurn()
+      this.#release()
     }
   }
 
   /** Rejects the waiting calls whose deadline is not after `nowMs`, or all of them. */
   rejectWaiting(error: unknown, nowMs = Infinity): void {
     for (const queue of [this.#urgent, this.#normal]) {
-      for (const turn of queue) {
-        if (turn.deadlineMs > nowMs) continue
-        queue.delete(turn)
-        turn.reject(error)
+      for (const waiter of queue) {
+        if (waiter.deadlineMs > nowMs) continue
+        queue.delete(waiter)
+        waiter.reject(error)
       }
     }
   }
 
-  #awaitTurn({ signal, isUrgent = false, deadlineMs = Infinity }: TurnOptions): Promise<void> {
+  #acquire({ signal, isUrgent = false, deadlineMs = Infinity }: LimiterOptions): Promise<void> {
     const queue = isUrgent ? this.#urgent : this.#normal
-    const turn = { deadlineMs, ...deferred<void>() }
-    queue.add(turn)
-    if (signal === undefined) return turn.promise
+    const waiter = { deadlineMs, ...deferred<void>() }
+    queue.add(waiter)
+    if (signal === undefined) return waiter.promise
     const unlisten = onAbort(allowManyListeners(signal), () => {
-      if (queue.delete(turn)) turn.reject(this.#abortError(signal))
+      if (queue.delete(waiter)) waiter.reject(this.#abortError(signal))
     })
-    return turn.promise.finally(unlisten)
+    return waiter.promise.finally(unlisten)
   }
 
-  #passTurn(): void {
+  #release(): void {
     const queue = this.#urgent.size > 0 ? this.#urgent : this.#normal
-    const [turn] = queue
-    if (turn === undefined) return void this.#free++
-    queue.delete(turn)
-    turn.resolve()
+    const [waiter] = queue
+    if (waiter === undefined) return void this.#free++
+    queue.delete(waiter)
+    waiter.resolve()
   }
 }

@@ -89,7 +89,7 @@ export class RealHistory {
     for (const entry of entries) {
       this.#now = entry.at
       if ('is' in entry.report) this.#take(entry, entry.report)
-      else this.#tell(entry, entry.report)
+      else this.#emit(entry, entry.report)
     }
   }
 
@@ -110,7 +110,7 @@ export class RealHistory {
       const exclusivity = this.#elections[election] ?? 'time'
       const campaign = { attempt, candidate: process, election, exclusivity }
       this.#campaigns.set(key, { ...campaign, process, token: 0n, until: 0, lost: null })
-      return this.#tell(entry, { type: 'campaign', ...campaign })
+      return this.#emit(entry, { type: 'campaign', ...campaign })
     }
     if (report.is === 'wrote') return this.#wrote(report)
     const mine = this.#campaigns.get(key)
@@ -124,14 +124,14 @@ export class RealHistory {
         this.elected++
         this.#leaderships.set(attempt, mine)
         // Any time may pass between the win and this report.
-        if (!valid) this.#tell(entry, { type: 'fault', fault: 'goes on' })
-        this.#tell(entry, { type: 'elected', attempt, token: mine.token, valid })
+        if (!valid) this.#emit(entry, { type: 'fault', fault: 'goes on' })
+        this.#emit(entry, { type: 'elected', attempt, token: mine.token, valid })
         if (mine.lost?.token === report.token) this.#lost(entry, mine, mine.lost)
         return
       }
       case 'valid':
         mine.until = report.until
-        return this.#tell(entry, { type: 'checked', attempt, valid: true })
+        return this.#emit(entry, { type: 'checked', attempt, valid: true })
       case 'lost':
         if (this.#leaderships.has(attempt)) this.#lost(entry, mine, report)
         else mine.lost = report
@@ -141,7 +141,7 @@ export class RealHistory {
         // A peer stops if its disk has no space for the log.
         if (code !== 'CLOSED')
           this.#judge.found('refused-campaign', entry.at, `${process}: ${code}: ${message}`)
-        return this.#tell(entry, { type: 'not-elected', attempt, code: code ?? message })
+        return this.#emit(entry, { type: 'not-elected', attempt, code: code ?? message })
       }
       default:
         report satisfies never
@@ -153,9 +153,9 @@ export class RealHistory {
     { attempt }: Attempt,
     { reason, valid, aborted }: Extract<Report, { is: 'lost' }>,
   ): void {
-    this.#tell(entry, { type: 'aborted', attempt, valid })
+    this.#emit(entry, { type: 'aborted', attempt, valid })
     this.#leaderships.delete(attempt)
-    this.#tell(entry, { type: 'lost', attempt, reason: reason as LossReason, aborted })
+    this.#emit(entry, { type: 'lost', attempt, reason: reason as LossReason, aborted })
   }
 
   /** A write is stale if a newer leader's write was complete before it began. */
@@ -177,8 +177,8 @@ export class RealHistory {
     if (token > (accepted.at(-1)?.token ?? 0n)) accepted.push({ at, token })
   }
 
-  #tell({ at, process, run }: Entry, told: Told): void {
-    this.#judge.tell(at, process, run, told)
+  #emit({ at, process, run }: Entry, reported: Told): void {
+    this.#judge.tell(at, process, run, reported)
   }
 
   /** Leaderships of killed processes count until their leases end. */

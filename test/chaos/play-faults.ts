@@ -129,11 +129,11 @@ interface FaultCase {
 
 /** `other` resigns until `wanted` leads. If the machine stood still for most of a lease, either may have won. */
 async function makeLeader(wanted: CandidateProcess, other: CandidateProcess): Promise<void> {
-  const look = (): unknown => {
+  const check = (): unknown => {
     if (other.leads !== undefined) other.resign()
     return wanted.leads
   }
-  await eventually(`${wanted.id} to lead`, look, { everyMs: 200 })
+  await eventually(`${wanted.id} to lead`, check, { everyMs: 200 })
 }
 
 /** a leads, b waits. */

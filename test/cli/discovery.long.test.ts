@@ -37,9 +37,9 @@ it('processes without data folders are replaced one by one, and a leadership goe
     () => runs.map((each) => each.stderr).join('\n'),
   )
   // The cluster begins after the lease, which is longer than the 10 s that the command allows for a founding.
-  const { answer, stderr: said } = await ask('bootstrap')
+  const { answer, stderr: output } = await ask('bootstrap')
   expect(answer).toMatchObject({ founded: true, problem: null })
-  expect(said).toContain('the cluster begins in about 12 s')
+  expect(output).toContain('the cluster begins in about 12 s')
   await leading(runs)
   // A busy machine may delay renewals for some seconds.
   const election = createElection({ name: 'report', backend: raft({ discover }), leaseMs: 8000 })

@@ -19,8 +19,8 @@ describe('one warning, with the fix, for', { concurrent: true }, () => {
     const env = { MANDATE_BACKEND: 'memory://', MANDATE_ONLOSS: 'exit' }
     const hint = 'MANDATE_ONLOSS has no effect, there is no such setting: did you mean MANDATE_ON_LOSS?'
     const run = await stage.finish(['run', 'job', '--log-format', 'json', '--', 'true'], env)
-    const told = run.stderr.trimEnd().split('\n')
-    expect(told.map((line) => JSON.parse(line) as unknown)).toContainEqual(
+    const reported = run.stderr.trimEnd().split('\n')
+    expect(reported.map((line) => JSON.parse(line) as unknown)).toContainEqual(
       expect.objectContaining({ level: 'warn', msg: `the environment variable ${hint}` }),
     )
     expect((await stage.finish(['leader', 'job'], env)).stderr).toContain(

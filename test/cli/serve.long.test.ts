@@ -37,10 +37,10 @@ describe('mandate serve', () => {
   test('warns at its start that it competes with `mandate run`, and names the option that only observes', async () => {
     const serve = stage.start(['serve', "the job's", ...anyPort], inMemory)
     await urlOf(serve)
-    const told = "`mandate run 'the job'\\''s'` runs nowhere; to watch without campaigning, add --observe"
+    const reported = "`mandate run 'the job'\\''s'` runs nowhere; to watch without campaigning, add --observe"
     await until(
-      () => serve.stderr.includes(told),
-      told,
+      () => serve.stderr.includes(reported),
+      reported,
       () => serve.stderr,
     )
   })

@@ -60,11 +60,11 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
     const warden = fork(script, [String(supervisorPid)], { execArgv, stdio: 'ignore' })
     const exited = once(warden, 'exit')
     onTestFinished(async () => void (await (warden.kill('SIGKILL'), exited)))
-    const told: string[] = []
-    warden.on('message', ({ type }: FromWarden) => told.push(type))
-    const says = (type: FromWarden['type']) => expect.poll(() => told).toContain(type)
+    const reported: string[] = []
+    warden.on('message', ({ type }: FromWarden) => reported.push(type))
+    const says = (type: FromWarden['type']) => expect.poll(() => reported).toContain(type)
     await says('ready')
-    return { warden, exited, told, says }
+    return { warden, exited, told: reported, says }
   }
 
   it('starts no command after its deadline', async () => {
@@ -74,20 +74,20 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
   })
 
   it('kills the command at its deadline if the supervisor is silent', async () => {
-    const { warden, told, says } = await startWarden()
+    const { warden, told: reported, says } = await startWarden()
     warden.send(startFor(HOUR_MS))
     warden.send({ type: 'deadline', deadline: deadlineAfter(readClocks(), 50) } satisfies ToWarden)
     await says('gone')
-    expect(told).toContain('killed')
+    expect(reported).toContain('killed')
   })
 
   it('kills the command if its deadline has passed during a suspend', async () => {
-    const { warden, told, says } = await startWarden()
+    const { warden, told: reported, says } = await startWarden()
     warden.send(startFor(HOUR_MS))
     await says('started')
     warden.kill('SIGUSR2')
     await says('gone')
-    expect(told).toContain('killed')
+    expect(reported).toContain('killed')
   })
 
   it('has a watchdog that kills the command if the warden itself is killed', async () => {

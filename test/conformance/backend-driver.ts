@@ -181,7 +181,7 @@ class StoreCandidacy implements Candidacy {
     this.#entered = this.#tie
       .enqueue(() => !this.#lost())
       .then(() => {
-        if (!this.#lost()) this.#watch = this.#tie.follow((entries) => this.#look(entries, session))
+        if (!this.#lost()) this.#watch = this.#tie.follow((entries) => this.#poll(entries, session))
       })
   }
 
@@ -208,7 +208,7 @@ class StoreCandidacy implements Candidacy {
     return Promise.resolve('was-not-holder')
   }
 
-  async #look(entries: readonly Entry[], session: string): Promise<void> {
+  async #poll(entries: readonly Entry[], session: string): Promise<void> {
     const ahead = entries.findIndex((entry) => entry.session === session)
     const entry = entries[ahead]
     if (this.#is !== 'waiting' || entry === undefined) return

@@ -20,7 +20,7 @@ export interface Store {
   /** The entries, oldest first. */
   list(queue: string): Promise<readonly Entry[]>
   /** Calls `look` after a change, and in intervals without one. */
-  watch(queue: string, look: () => void): { close(): void }
+  watch(queue: string, check: () => void): { close(): void }
   /** Ends the connection. Calls under way reject. */
   close(): Promise<void>
 }
@@ -44,17 +44,17 @@ export class StoreObserver implements Observer {
   }
 
   observe(election: string, on: ObserveEvents): { close(): void } {
-    let told: bigint | 'vacant' | 'unknown' | undefined
+    let reported: bigint | 'vacant' | 'unknown' | undefined
     const read = ([leader]: readonly Entry[]): void => {
       const now = leader?.revision ?? 'vacant'
-      if (told === now) return
-      told = now
+      if (reported === now) return
+      reported = now
       if (leader === undefined) on.vacant()
       else on.led({ id: leader.id, token: leader.revision, metadata: leader.metadata })
     }
     const failed = (error: unknown): void => {
-      if (told !== 'unknown') on.unknown(error)
-      told = 'unknown'
+      if (reported !== 'unknown') on.unknown(error)
+      reported = 'unknown'
     }
     const following = follow(this.#store, election, read, failed)
     this.#following.add(following)
@@ -75,7 +75,7 @@ export function follow(
   failed: (error: unknown) => void,
 ): { close(): void } {
   let [open, dirty, busy] = [true, false, false]
-  const look = async (): Promise<void> => {
+  const check = async (): Promise<void> => {
     dirty = true
     if (busy) return
     busy = true
@@ -90,8 +90,8 @@ export function follow(
     }
     busy = false
   }
-  const watch = store.watch(queue, () => void look())
-  void look()
+  const watch = store.watch(queue, () => void check())
+  void check()
   return {
     close: () => {
       open = false

@@ -31,7 +31,7 @@ afterEach(() => stage.close())
 /** A lease that a busy machine cannot end. */
 const billing = { name: 'billing', leaseMs: 20_000 }
 
-const told = (backend: Watched, words: string): Promise<true> =>
+const reported = (backend: Watched, words: string): Promise<true> =>
   eventually(`a report of '${words}'`, () =>
     backend.failures.some(({ error }) => String(error).includes(words)) ? true : undefined,
   )
@@ -66,7 +66,7 @@ describe('with certificates', () => {
     writeFileSync(caFile, `${rootCertificates[0]}\n${pem.replace(/^/gm, '  ')}${pem.slice(0, 200)}`)
     const peer = await stage.peer(peers, 'a', { tls: { ...tls, caFile } })
     expect((await stage.backend({ peers, tls: authority.issue('web') }).status({})).answers).toHaveLength(1)
-    await told(peer, 'certificate 3 is damaged')
+    await reported(peer, 'certificate 3 is damaged')
   })
 
   it('reports a role that is misspelt, and refuses a file of authorities without one', async () => {
@@ -74,7 +74,7 @@ describe('with certificates', () => {
     const tls = authority.issue('a')
     const peer = await stage.peer(peers, 'a', { tls })
     await stage.backend({ peers, tls: authority.issue('web', { role: 'Observers' }) }).status({})
-    await told(
+    await reported(
       peer,
       "its OU 'Observers' is not a role, so it may do everything; to limit it, write OU=observer",
     )
@@ -96,7 +96,7 @@ describe('with certificates', () => {
 
   it('reports that a peer has the certificate of a client', async () => {
     const tls = authority.issue('a', { role: 'candidate' })
-    await told(await stage.peer(await peerTable('a'), 'a', { tls }), 'OU=candidate is for clients')
+    await reported(await stage.peer(await peerTable('a'), 'a', { tls }), 'OU=candidate is for clients')
   })
 
   it('names the missing root of an intermediate CA', async () => {
@@ -118,7 +118,7 @@ describe('with certificates', () => {
     }
     // This comes first, because a peer repeats a report of the same kind only after ten seconds.
     await refused(undefined, 'perhaps only that side has `tls` or a secret')
-    await told(peer, 'only one side uses TLS')
+    await reported(peer, 'only one side uses TLS')
     await refused(authority.issue('old', { fromDays: -3, toDays: -2 }), "the certificate of 'old' expired on")
     await refused(
       authority.issue('young', { fromDays: 1, toDays: 2 }),
@@ -130,8 +130,8 @@ describe('with certificates', () => {
     )
     await refused(stranger.issue('web'), 'the certificate there is not signed by the CA in caFile')
     const impostor = await stage.peer(peers, 'b', { tls: authority.issue('c') })
-    await told(impostor, "not those of peer 'b'")
-    await told(peer, "not those of peer 'b'")
+    await reported(impostor, "not those of peer 'b'")
+    await reported(peer, "not those of peer 'b'")
   })
 
   it('names the wrong certificate of a peer that has no data yet', async () => {

@@ -70,7 +70,7 @@ export class Loopback {
 /** Polls until `look` returns a value. The limit is generous, because the machine may be busy with other tests. */
 export async function eventually<T>(
   what: string,
-  look: () => T | undefined | Promise<T | undefined>,
+  check: () => T | undefined | Promise<T | undefined>,
   {
     withinMs = 60_000,
     everyMs = 5,
@@ -82,7 +82,7 @@ export async function eventually<T>(
 ): Promise<T> {
   const endMs = performance.now() + withinMs
   for (;;) {
-    const found = await look()
+    const found = await check()
     if (found !== undefined) return found
     if (performance.now() > endMs) throw new Error(`waited in vain for ${what}`)
     await new Promise<void>((resolve) => setTimeout(resolve, everyMs))

@@ -54,9 +54,9 @@ it('a peer with a restored folder is refused at every start, and one with the ne
   const [a, c] = [await stage.peer(peers, 'a'), await stage.peer(peers, 'c')]
   const problemOfB = async (peer: RaftBackend, self: string): Promise<string | null> => {
     const { answers } = await peer.status({ timeoutMs: 1000 })
-    const told = answers.find((one) => one.peer === self)?.peers.find(({ id }) => id === 'b')
-    if (told === undefined) return 'no answer'
-    return told.reachable ? null : (told.problem ?? 'unreachable')
+    const reported = answers.find((one) => one.peer === self)?.peers.find(({ id }) => id === 'b')
+    if (reported === undefined) return 'no answer'
+    return reported.reachable ? null : (reported.problem ?? 'unreachable')
   }
   const bothSay = (what: string, holds: (problem: string | null) => boolean) =>
     eventually(what, async () => {

@@ -56,12 +56,14 @@ export function remoteLocal(options: LocalOptions): RemoteBackend {
     return [call, answer]
   }
   const share: Backend['share'] = async (request) => {
-    let told: ((renewal: Renewal) => void) | undefined
-    const [id, scope] = ask('share', undefined, request, { renewed: (renewal: Renewal) => told?.(renewal) })
+    let reported: ((renewal: Renewal) => void) | undefined
+    const [id, scope] = ask('share', undefined, request, {
+      renewed: (renewal: Renewal) => reported?.(renewal),
+    })
     newest = id
     const session: Session = {
       scope: (await scope) as string,
-      onRenewed: (listener) => void (told = listener),
+      onRenewed: (listener) => void (reported = listener),
       enter: (wish, on) => {
         const [candidacy] = ask('enter', id, wish, on)
         return { leave: () => ask('leave', candidacy)[1] } as unknown as Candidacy

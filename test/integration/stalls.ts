@@ -14,7 +14,7 @@ declare module 'vitest' {
 }
 
 const ATTEMPTS_MAX = 5
-const LOOK_MS = 5
+const POLL_MS = 5
 let lookedAt = performance.now()
 /** The pauses of this process: the end and the length of each. */
 let pauses: { readonly endedAt: number; readonly ms: number }[] = []
@@ -23,7 +23,7 @@ setInterval(() => {
   const ms = now - lookedAt
   lookedAt = now
   if (ms > 20) pauses = [...pauses.slice(-999), { endedAt: now, ms }]
-}, LOOK_MS).unref()
+}, POLL_MS).unref()
 
 /**
  * Returns a test that repeats a failed case if this process was paused for longer than `toleratedMs` meanwhile, or if
@@ -43,7 +43,7 @@ export function unlessStalled(
       } catch (error) {
         if (error instanceof SafetyBreach || attempt === ATTEMPTS_MAX) throw error
         // The stall may be over without being noticed yet.
-        await sleep(2 * LOOK_MS)
+        await sleep(2 * POLL_MS)
         const stalled = pauses.some(({ endedAt, ms }) => endedAt >= since && ms > toleratedMs)
         const isSilent = server !== undefined && server.slowestMs(since) > toleratedMs
         if (!stalled && !isSilent) throw error

@@ -214,9 +214,9 @@ test.each([
     expect(after).toBeGreaterThan(before)
     expect(statSync(`${log}.old`).size).toBe(size >> 1)
     expect(await run()).toBeGreaterThan(after)
-    const told = failures.filter(({ during }) => during === 'recovery of the log')
-    expect(told).toMatchObject([{ error: { code: 'DATA_CORRUPT', details: { file: log } } }])
-    expect(String(told[0]?.error)).toMatch(/its last \d+ bytes are lost, and votes may be forgotten/)
+    const reported = failures.filter(({ during }) => during === 'recovery of the log')
+    expect(reported).toMatchObject([{ error: { code: 'DATA_CORRUPT', details: { file: log } } }])
+    expect(String(reported[0]?.error)).toMatch(/its last \d+ bytes are lost, and votes may be forgotten/)
   },
 )
 
@@ -267,11 +267,11 @@ test('a peer with a copied folder is refused beside the original, which goes on'
   const cuckoo = await stage.peer(peers, 'a', { dataDir: copy, listen: port })
 
   const says = /another process runs as peer 'a' on the same data.*never start a peer on it/
-  const told = await eventually('both sides to say so', () => {
+  const reported = await eventually('both sides to say so', () => {
     const here = b.failures.find(({ error }) => says.test(String(error)))
     const there = cuckoo.failures.find(({ error }) => says.test(String(error)))
     return here === undefined || there === undefined ? undefined : [here, there]
   })
-  for (const { error } of told) expect(error).toMatchObject({ code: 'DUPLICATE_ID' })
+  for (const { error } of reported) expect(error).toMatchObject({ code: 'DUPLICATE_ID' })
   expect(await used(b)).toBeGreaterThan(token)
 })

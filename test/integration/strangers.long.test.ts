@@ -60,11 +60,11 @@ describe('a leading peer closes the connection on', () => {
       }),
     )
     expect(leadership.isValid()).toBe(true)
-    const told = backend.failures.filter(
+    const reported = backend.failures.filter(
       ({ error }) => Reflect.get(error as object, 'code') === 'PROTOCOL_ERROR',
     )
-    expect(told.map(({ during }) => during).toSorted()).toEqual(['frames of a client', 'handshakes'])
-    for (const { error } of told) expect(String(error)).toMatch(/127\.0\.0\.1(:\d+)?: /)
+    expect(reported.map(({ during }) => during).toSorted()).toEqual(['frames of a client', 'handshakes'])
+    for (const { error } of reported) expect(String(error)).toMatch(/127\.0\.0\.1(:\d+)?: /)
     await leadership.resign()
     expect((await lead(backend, 'another')).isValid()).toBe(true)
   })
@@ -129,12 +129,12 @@ test('a client with other peers gets an error that names both clusters and the p
   const waiting = createElection({ name: 'billing', backend: client })
   const abort = new AbortController()
   const campaign = refusal(() => waiting.campaign({ signal: abort.signal }))
-  const told = await eventually('the client to be told', () => client.failures.at(0))
-  expect(told).toMatchObject({
+  const reported = await eventually('the client to be told', () => client.failures.at(0))
+  expect(reported).toMatchObject({
     activity: 'connect',
     error: { code: 'BACKEND_UNAVAILABLE', kind: 'other-peer-list' },
   })
-  expect(String(told.error)).toMatch(
+  expect(String(reported.error)).toMatch(
     /No peer accepts this process: .*\(peer 'a' belongs to cluster '[0-9a-f]+', not to '/,
   )
   abort.abort()
@@ -149,9 +149,9 @@ test('a peer whose table swaps two addresses gets an error that names the peer t
   await stage.peer(peers, 'b', { cluster: 'x' })
   const swapped = { a: peers['a'] ?? '', b: peers['c'] ?? '', c: peers['b'] ?? '' }
   const a = await stage.peer(swapped, 'a', { cluster: 'x' })
-  const told = await eventually('a to be told', () => a.failures.at(0))
-  expect(told).toMatchObject({ during: 'connection to c', error: { code: 'NOT_A_PEER' } })
-  expect(String(told.error)).toContain("peer 'b' answers there, not 'c'; check the address of 'c'")
+  const reported = await eventually('a to be told', () => a.failures.at(0))
+  expect(reported).toMatchObject({ during: 'connection to c', error: { code: 'NOT_A_PEER' } })
+  expect(String(reported.error)).toContain("peer 'b' answers there, not 'c'; check the address of 'c'")
 })
 
 test('a second live process with the same candidate id is DUPLICATE_ID, with the age of the first one', async () => {

@@ -12,9 +12,9 @@ const NEVER = '0 0 29 2 *'
 /** Settled replicas that all have the job `sync`, and a process without it. */
 async function fleet(
   size: number,
-  { expression = NEVER, workMs = 0, leaseMs = LEASE_MS, hasNotices = true } = {},
+  { expression = NEVER, workMs = 0, leaseMs = LEASE_MS, hasNotices: hasNotifications = true } = {},
 ) {
-  const { clock, server, start, within } = scene({ hasNotices })
+  const { clock, server, start, within } = scene({ hasNotices: hasNotifications })
   const runs: { readonly process: ModelProcess; readonly atMs: number }[] = []
   const all: { readonly process: ModelProcess; readonly jobs: Jobs }[] = []
   const open = (id: string): (typeof all)[number] => {

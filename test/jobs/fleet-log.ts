@@ -30,7 +30,7 @@ export interface Attempt {
   hasSettled: boolean
 }
 
-/** The job was certainly paused from `from` to `until`, and may have been from `askedAt` to `liftedAt`. */
+/** The job was certainly paused from `from` to `until`, and may have been from `countAtSend` to `liftedAt`. */
 export interface Pause {
   readonly askedAt: number
   from: number

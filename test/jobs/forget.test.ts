@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { createElection } from '../../src/index.ts'
 import { controlsOf, controlsText, NO_CONTROLS, withPause, type Controls } from '../../src/jobs/controls.ts'
-import { withForgetting } from '../../src/jobs/forgetting.ts'
+import { withTombstone } from '../../src/jobs/tombstones.ts'
 import { lostPauses } from '../../src/jobs/lost-pauses.ts'
 import { emptyRecord } from '../../src/jobs/stored-job.ts'
 import { failing, passUntil, recordIn } from './nightly.ts'
@@ -202,7 +202,7 @@ describe('forget()', () => {
   test('keeps one mark for each of the last 200 jobs', () => {
     const jobs = [...Array.from({ length: 201 }, (_, index) => `${index}`), '200']
     const controls = jobs.reduce(
-      (all, job) => withForgetting(all, emptyRecord(job), START),
+      (all, job) => withTombstone(all, emptyRecord(job), START),
       withPause(NO_CONTROLS, '0', START),
     )
     const typesOf = (job: string) => controlsOf(controls, job).map(({ type }) => type)
@@ -211,7 +211,7 @@ describe('forget()', () => {
 
   test('keeps at most 30 kB of marks, which do not stop a lost pause from being restored', () => {
     const jobs = Array.from({ length: 200 }, (_, index) => `${index}`.padStart(200, 'x'))
-    const marks = jobs.reduce((all, job) => withForgetting(all, emptyRecord(job), START), NO_CONTROLS)
+    const marks = jobs.reduce((all, job) => withTombstone(all, emptyRecord(job), START), NO_CONTROLS)
     const sighting = (controls: Controls) => ({
       controls,
       bytes: controlsText(controls, START).length,

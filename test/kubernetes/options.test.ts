@@ -22,14 +22,14 @@ describe('kubernetes()', () => {
     const { api } = await stage(onTestFinished)
     const ca = '-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n'
     const applyToHTTPSOptions = (options: object) => Promise.resolve(void Object.assign(options, { ca }))
-    const told: unknown[] = []
+    const reported: unknown[] = []
     const backend = kubernetes({
       kubeconfig: { ...configFor(api), applyToHTTPSOptions },
-      logger: { warn: (line) => told.push(line) },
+      logger: { warn: (line) => reported.push(line) },
     })
     onTestFinished(() => backend.close())
     await createElection({ name: 'billing', backend }).current()
-    expect(told).toEqual([expect.stringContaining('certificate 1 is damaged')])
+    expect(reported).toEqual([expect.stringContaining('certificate 1 is damaged')])
   })
 
   it('names a client certificate that cannot be used, and its missing key', async ({
@@ -37,7 +37,7 @@ describe('kubernetes()', () => {
     onTestFinished,
   }) => {
     const { api } = await stage(onTestFinished)
-    const told: unknown[] = []
+    const reported: unknown[] = []
     const backend = kubernetes({
       kubeconfig: {
         ...configFor(api),
@@ -45,11 +45,11 @@ describe('kubernetes()', () => {
         applyToHTTPSOptions: (options: object) =>
           Promise.resolve(void Object.assign(options, { cert: 'DATA+OMITTED' })),
       },
-      logger: { warn: (line) => told.push(line) },
+      logger: { warn: (line) => reported.push(line) },
     })
     onTestFinished(() => backend.close())
     await expect(backend.start()).rejects.toMatchObject({ kind: 'client-certificate' })
-    expect(told).toEqual([expect.stringContaining('a client certificate but no key')])
+    expect(reported).toEqual([expect.stringContaining('a client certificate but no key')])
   })
 
   it.for([

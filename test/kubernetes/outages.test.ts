@@ -1,14 +1,14 @@
 /** The figures of `config print` hold for an outage that begins with a renewal, which is the worst case. */
 import { it } from 'vitest'
-import { resolvePace } from '../../src/backends/kubernetes/pace-options.ts'
+import { resolveDurations } from '../../src/backends/kubernetes/duration-options.ts'
 import { pause } from '../../src/waiting/pause.ts'
-import { paceFigures } from '../../src/lease/pace.ts'
+import { durationFigures } from '../../src/lease/durations.ts'
 import { quick, steadyStage } from './stage.ts'
 
 /** The figures leave out round trips. */
 const ROUND_TRIPS_MS = 300
-const pace = resolvePace(quick)
-const figures = paceFigures(pace, { maxClockDrift: 0.001, tickMs: 1 })
+const durations = resolveDurations(quick)
+const figures = durationFigures(durations, { maxClockDrift: 0.001, tickMs: 1 })
 
 it.concurrent.for([
   [{ is: 'refused', status: 503 }, figures.toleratedRefusalMs],
@@ -24,7 +24,7 @@ it.concurrent.for([
       endMs ??= clock.monotonicMs() + ms - ROUND_TRIPS_MS
       return clock.monotonicMs() < endMs ? fault : undefined
     }
-    await pause(clock, pace.leaseMs)
+    await pause(clock, durations.leaseMs)
     expect(endMs).toBeLessThan(clock.monotonicMs())
     expect(leadership.isValid()).toBe(true)
   },

@@ -7,7 +7,7 @@ import { defineStore } from '../../src/runtime/define-store.ts'
 import type { BackgroundFailure, Memo } from '../../src/contract/backend.ts'
 import type { ClusterAccess } from '../../src/backends/kubernetes/access/access.ts'
 import { KubernetesDriver } from '../../src/backends/kubernetes/driver.ts'
-import { resolvePace, type PaceOptions } from '../../src/backends/kubernetes/pace-options.ts'
+import { resolveDurations, type DurationOptions } from '../../src/backends/kubernetes/duration-options.ts'
 import { ServerStart } from '../../src/backends/kubernetes/server-start.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import { manualClock } from '../../src/testing/manual-clock.ts'
@@ -26,7 +26,7 @@ interface Process {
 
 interface Stage {
   readonly api: FakeApiServer
-  process(options?: PaceOptions): Process
+  process(options?: DurationOptions): Process
   /** The open sockets of all processes here to the API server. */
   openSockets(): number
   holder(): unknown
@@ -72,10 +72,10 @@ export async function stage(finished: Finished, clock?: Clock): Promise<Stage> {
   }
 }
 
-function processOn(api: FakeApiServer, options: PaceOptions, clock: MortalClock): Process {
+function processOn(api: FakeApiServer, options: DurationOptions, clock: MortalClock): Process {
   const failures: BackgroundFailure[] = []
-  const pace = resolvePace(options)
-  const timing = { leaseMs: pace.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
+  const durations = resolveDurations(options)
+  const timing = { leaseMs: durations.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
   const access = (): Promise<ClusterAccess> => Promise.resolve(api.access)
   const names = {
     start: new ServerStart(clock),
@@ -86,7 +86,7 @@ function processOn(api: FakeApiServer, options: PaceOptions, clock: MortalClock)
     announce: undefined,
   } as const
   const backend = defineStore(
-    (env) => new KubernetesDriver({ access, ...names, timing, pace, tokenBase: 0n }, env),
+    (env) => new KubernetesDriver({ access, ...names, timing, pace: durations, tokenBase: 0n }, env),
     { clock, timing, onBackgroundFailure: (failure) => void failures.push(failure) },
   )
   return {
@@ -110,5 +110,5 @@ export const held = (by: string, seconds = 15) => ({
 })
 
 /** Renewed every 1.3 s, with attempts of 1.3 s. */
-export const quick: PaceOptions = { leaseMs: 4000, renewDeadlineMs: 3900, retryMs: 300 }
+export const quick: DurationOptions = { leaseMs: 4000, renewDeadlineMs: 3900, retryMs: 300 }
 export const patient = { timeout: 20_000 }

@@ -7,8 +7,8 @@ import {
   checkRepositoryImports,
   importsOf,
   readSources,
-  ROOMS,
-  roomOf,
+  LAYERS,
+  layerOf,
 } from '../../scripts/check-imports.mjs'
 
 /** Checks a small tree: a map from paths below src/ to texts. */
@@ -151,21 +151,23 @@ describe('the rule over the whole repository', () => {
     for (const [path, text] of readSources(join(import.meta.dirname, '../..')) as Map<string, string>) {
       const specifiers: string[] = path.endsWith('.test.ts') ? [] : importsOf(text).specifiers
       for (const specifier of specifiers.filter((each) => each.startsWith('.')))
-        used.add(`${roomOf(path)} -> ${roomOf(posix.join(posix.dirname(path), specifier))}`)
+        used.add(`${layerOf(path)} -> ${layerOf(posix.join(posix.dirname(path), specifier))}`)
     }
-    const permitted = Object.entries(ROOMS).flatMap(([room, { imports }]) =>
-      imports.map((target: string) => `${room} -> ${target}`),
+    const permitted = Object.entries(LAYERS).flatMap(([layer, { imports }]) =>
+      imports.map((target: string) => `${layer} -> ${target}`),
     )
     expect(permitted.filter((permission) => !used.has(permission))).toEqual([])
   })
 
   it('assigns every folder of the table', () => {
-    const paths = Object.keys(ROOMS).map((room) => {
-      if (room === 'simulator') return 'simulator/run.ts'
-      if (room === 'engines') return 'src/backends/raft.ts'
-      if (room === 'index' || room === 'errors') return `src/${room}.ts`
-      return room === 'channels' || room === 'metrics' ? `src/observability/${room}.ts` : `src/${room}/x.ts`
+    const paths = Object.keys(LAYERS).map((layer) => {
+      if (layer === 'simulator') return 'simulator/run.ts'
+      if (layer === 'engines') return 'src/backends/raft.ts'
+      if (layer === 'index' || layer === 'errors') return `src/${layer}.ts`
+      return layer === 'channels' || layer === 'metrics'
+        ? `src/observability/${layer}.ts`
+        : `src/${layer}/x.ts`
     })
-    expect(paths.map((path) => roomOf(path))).toEqual(Object.keys(ROOMS))
+    expect(paths.map((path) => layerOf(path))).toEqual(Object.keys(LAYERS))
   })
 })

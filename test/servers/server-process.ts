@@ -22,7 +22,7 @@ export class ServerProcess {
   readonly #command: ServerCommand
   #child: ChildProcess | undefined
   #gone: Promise<void> = Promise.resolve()
-  #told: string[] = []
+  #reported: string[] = []
 
   constructor(name: string, command: ServerCommand) {
     this.name = name
@@ -51,8 +51,8 @@ export class ServerProcess {
     this.#child = child
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8').on('data', (text: string) => {
-        this.#told.push(...text.split('\n'))
-        this.#told = this.#told.slice(-linesMax)
+        this.#reported.push(...text.split('\n'))
+        this.#reported = this.#reported.slice(-linesMax)
       })
     }
     this.#gone = new Promise((resolve) => {
@@ -61,7 +61,7 @@ export class ServerProcess {
         resolve()
       }
       child.once('error', (error) => {
-        this.#told.push(error.message)
+        this.#reported.push(error.message)
         over()
       })
       child.once('close', over)
@@ -83,14 +83,14 @@ export class ServerProcess {
 
   /** The last lines of its output. */
   log(): string {
-    return this.#told.slice(-30).join('\n')
+    return this.#reported.slice(-30).join('\n')
   }
 
   /** Polls until `look` is true. Fails with the server's output if the server ends before, or takes too long. */
-  async until(what: string, look: () => Promise<boolean>, withinMs = 120_000): Promise<void> {
+  async until(what: string, check: () => Promise<boolean>, withinMs = 120_000): Promise<void> {
     const endMs = performance.now() + withinMs
     for (;;) {
-      if (await look().catch(() => false)) return
+      if (await check().catch(() => false)) return
       if (!this.running) throw new Error(`${this.name} ended before ${what}:\n${this.log()}`)
       if (performance.now() > endMs)
         throw new Error(`${this.name} was not ${what} in ${withinMs} ms:\n${this.log()}`)

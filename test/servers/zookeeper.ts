@@ -137,15 +137,15 @@ function bridgesBetween(ports: readonly number[], cut: ReadonlySet<FaultProxy>):
 async function bridgeTo(port: number, cut: ReadonlySet<FaultProxy>): Promise<FaultProxy> {
   const proxy = await FaultProxy.to(port)
   await proxy.refuse()
-  const look = (): void => {
+  const check = (): void => {
     if (cut.has(proxy)) return
     const socket = connect({ port, host: '127.0.0.1' }, () => {
       socket.destroy()
       if (!cut.has(proxy)) void proxy.heal()
     })
-    socket.on('error', () => setTimeout(look, 50).unref())
+    socket.on('error', () => setTimeout(check, 50).unref())
   }
-  look()
+  check()
   return proxy
 }
 

@@ -21,7 +21,7 @@ interface StoredEntry {
 const CALL_MS = 450
 
 /** How often a watch reads without a change, in ms. */
-const LOOK_MS = 200
+const POLL_MS = 200
 
 const DRIFT = { maxClockDrift: 0.001, tickMs: 1 }
 
@@ -69,15 +69,15 @@ export class DocumentedStore {
       ),
       dequeue: call((session: string, queue: string) => this.dequeue(session, queue)),
       list: call((queue: string) => this.list(queue)),
-      watch: (queue: string, look: () => void) => {
+      watch: (queue: string, check: () => void) => {
         const unwatch = this.watch((changed) => {
-          if (changed === queue) link.arrive(look)
+          if (changed === queue) link.arrive(check)
         })
         const again = (): void => {
-          timer = clock.setTimer(LOOK_MS, again)
-          if (!link.isDead) look()
+          timer = clock.setTimer(POLL_MS, again)
+          if (!link.isDead) check()
         }
-        let timer = clock.setTimer(LOOK_MS, again)
+        let timer = clock.setTimer(POLL_MS, again)
         return {
           close: () => {
             unwatch()

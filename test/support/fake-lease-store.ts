@@ -84,7 +84,7 @@ export function fakeLeaseServer(clock: ManualClock): FakeLeaseServer {
     }
     for (const watcher of [...watchers]) if (watcher.name === name) watcher.changed()
     const slot = slots.get(name)
-    for (const told of server.onChange) told(name, slot ?? { record: null, version: 0, token: 0n })
+    for (const reported of server.onChange) reported(name, slot ?? { record: null, version: 0, token: 0n })
     return slot
   }
 
@@ -169,8 +169,8 @@ export function fakeLeaseServer(clock: ManualClock): FakeLeaseServer {
           { signal }: { signal?: AbortSignal | undefined },
         ) =>
           new Promise<never>((_resolve, reject) => {
-            const told = machine === undefined ? changed : () => void machine.setTimer(0, changed)
-            const watcher = { name, changed: told, fail: reject }
+            const reported = machine === undefined ? changed : () => void machine.setTimer(0, changed)
+            const watcher = { name, changed: reported, fail: reject }
             watchers.add(watcher)
             signal?.addEventListener('abort', () => {
               watchers.delete(watcher)

@@ -2,7 +2,11 @@
 import type { BackgroundFailure } from '../../src/contract/backend.ts'
 import type { Engine } from '../../src/embedded/drivers/logless/engine.ts'
 import type { EmbeddedPeer } from '../../src/embedded/cluster/peer/embedded-peer.ts'
-import type { AnswerMessage, AskMessage, CarriedMessage } from '../../src/embedded/cluster/logless/core.ts'
+import type {
+  AnswerMessage,
+  RequestMessage,
+  CarriedMessage,
+} from '../../src/embedded/cluster/logless/core.ts'
 import { startEnginePeer } from '../../src/embedded/cluster/logless/logless-engine.ts'
 import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
 import type { PeerIdentity } from '../../src/embedded/cluster/peer/peer-options.ts'
@@ -160,7 +164,7 @@ export class PeerWorld<ToPeer, FromHolder, ToHolder> {
 export function engineWorld<Request, Reply, Written extends object>(
   engine: Pick<Engine<Request, Reply, Written>, 'messages' | 'createCore'>,
   options: PeerWorldOptions = {},
-): PeerWorld<CarriedMessage<Request, Reply>, AskMessage<Request>, AnswerMessage<Reply>> {
+): PeerWorld<CarriedMessage<Request, Reply>, RequestMessage<Request>, AnswerMessage<Reply>> {
   return new PeerWorld(options, (peer) =>
     startEnginePeer({
       ...engine.messages,

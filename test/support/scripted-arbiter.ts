@@ -138,7 +138,7 @@ export class ScriptedArbiter {
         this.sessions.push('close')
         return Promise.resolve()
       },
-      ...(this.#tellsTogether ? { onRenewed: (told) => void (this.renewAll = told) } : {}),
+      ...(this.#tellsTogether ? { onRenewed: (reported) => void (this.renewAll = reported) } : {}),
     }
   }
 

@@ -39,7 +39,7 @@ export function tellingStore(
     },
     watch: (name, _from, changed, { signal }) =>
       new Promise<never>((_resolve, reject) => {
-        const told = (changedName: string, seen: LeaseSeen<number>): void => {
+        const reported = (changedName: string, seen: LeaseSeen<number>): void => {
           const ms = changedName === name ? afterMs() : undefined
           if (ms === undefined) return
           const arrive = (): void => {
@@ -47,9 +47,9 @@ export function tellingStore(
           }
           wire.setTimer(ms, () => void clock.setTimer(0, arrive))
         }
-        server.onChange.add(told)
+        server.onChange.add(reported)
         signal?.addEventListener('abort', () => {
-          server.onChange.delete(told)
+          server.onChange.delete(reported)
           reject(new Error('aborted'))
         })
       }),

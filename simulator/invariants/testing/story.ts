@@ -33,11 +33,11 @@ type Happening = DistributiveOmit<HistoryEvent, 'at' | 'sequence' | 'process' | 
  */
 export function judge(
   invariant: Invariant,
-  tell: (story: Story) => void,
+  emit: (story: Story) => void,
   options: StoryOptions = {},
 ): number {
   const story = new Story(invariant, options)
-  tell(story)
+  emit(story)
   story.ends()
   return story.evaluations
 }

@@ -27,7 +27,7 @@ export interface Candidate {
   readonly ttlMs: number
 }
 
-const LOOK_MS = 250
+const POLL_MS = 250
 
 /** Returns the name prefix that all sessions with this candidate id share, in any process. */
 export function namePrefixOf({ candidateId, prefix }: Candidate): string {
@@ -75,6 +75,6 @@ export async function waitForOthers(
     const waitedMs = askedMs - fromMs
     if (waitedMs > keptMs)
       throw duplicateId(candidateId, waitedMs, ` (Consul session ${other.id} at agent '${other.agent}')`)
-    await pause(env.clock, LOOK_MS, signal)
+    await pause(env.clock, POLL_MS, signal)
   }
 }

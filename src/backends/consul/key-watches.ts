@@ -55,7 +55,7 @@ const WAIT_SPREAD = 17 / 16
  * candidates are waiting, as long as their renewals work.
  */
 const REPORTED_FAILURES = 10
-const ANSWER_MS = 3000
+const REQUEST_TIMEOUT_MS = 3000
 
 interface Follower {
   readonly on: KeyFollower
@@ -77,7 +77,7 @@ export class KeyWatches {
   constructor(options: KeyWatchesOptions) {
     this.#options = options
     this.reads = new SharedReads(options.env.clock, (key) =>
-      options.api.getKey(key, { timeoutMs: ANSWER_MS, signal: this.#over.signal }),
+      options.api.getKey(key, { timeoutMs: REQUEST_TIMEOUT_MS, signal: this.#over.signal }),
     )
     this.#mayList = options.root !== ''
     allowManyListeners(this.#over.signal)
@@ -246,8 +246,8 @@ class Query {
       if (this.#isAsked) after = 0n
       this.#isAsked = false
       this.#isReading = after === 0n
-      const timeoutMs = after === 0n ? ANSWER_MS : waitMs * WAIT_SPREAD + ANSWER_MS
-      let restMs = 0
+      const timeoutMs = after === 0n ? REQUEST_TIMEOUT_MS : waitMs * WAIT_SPREAD + REQUEST_TIMEOUT_MS
+      let delayMs = 0
       try {
         const { entries, index } = await api.watchKeys({ key, recurse, after, waitMs }, { timeoutMs, signal })
         if (signal.aborted) throw signal.reason
@@ -257,32 +257,32 @@ class Query {
         after = index < after ? 0n : index
         const startMs = env.clock.monotonicMs()
         const byKey = new Map(entries.map((each) => [each.key, each]))
-        this.#tell((name, { on, since }) => {
+        this.#emit((name, { on, since }) => {
           if (request > since) on.state({ entry: byKey.get(name), index, request })
         })
         // Rest twice as long as the list took to process, so that a busy prefix uses at most a third of our time.
         const spentMs = env.clock.monotonicMs() - startMs + entries.length / 100
-        restMs = recurse && spentMs > 1 ? 2 * spentMs : 0
+        delayMs = recurse && spentMs > 1 ? 2 * spentMs : 0
       } catch (error) {
         // The next connection may reach another server, whose index differs.
         after = 0n
         if (signal.aborted) continue
         if (isForbidden(error) && this.#host.forbidden(error)) return
-        this.#tell((_name, { on, since }) => {
+        this.#emit((_name, { on, since }) => {
           if (since !== Infinity) on.failed(error)
         })
         failures++
         if (failures === REPORTED_FAILURES && !isRefusal(error))
           env.report({ during: `watching ${key}`, error })
-        restMs = backOffMs(env.random, failures + 1, RETRY_MIN_MS, RETRY_MAX_MS)
+        delayMs = backOffMs(env.random, failures + 1, RETRY_MIN_MS, RETRY_MAX_MS)
       } finally {
         this.#isReading = false
       }
-      if (restMs > 0) await pause(env.clock, restMs, signal).catch(() => (after = 0n))
+      if (delayMs > 0) await pause(env.clock, delayMs, signal).catch(() => (after = 0n))
     }
   }
 
-  #tell(answer: Answer): void {
+  #emit(answer: Answer): void {
     this.#last = answer
     this.#host.tell(answer)
   }

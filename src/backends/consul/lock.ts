@@ -56,7 +56,7 @@ interface Acquired {
 }
 
 /** The state that decides how soon to try again. */
-interface Pace {
+interface RetryState {
   /** Another session held the key in the last state, so other candidates may wait for it too. */
   isContested: boolean
   jitterMs: number
@@ -108,7 +108,7 @@ export class ConsulLock {
     const { signal, waiting } = this.#claim
     const { clock } = this.#options.env
     const call = { timeoutMs: this.#options.requestMs, signal }
-    const pace: Pace = { isContested: false, jitterMs: 0, delayedMs: DELAYED_FIRST_MS }
+    const retry: RetryState = { isContested: false, jitterMs: 0, delayedMs: DELAYED_FIRST_MS }
     this.#acquired = undefined
     for (;;) {
       signal.throwIfAborted()
@@ -118,28 +118,28 @@ export class ConsulLock {
       if (state !== undefined) {
         const { entry } = state
         this.#refuseForeign(entry)
-        pace.firstIndex ??= entry?.modifyIndex ?? 0n
+        retry.firstIndex ??= entry?.modifyIndex ?? 0n
         if (entry?.session === this.#options.session) {
           // We hold the key. That is a win only if one of our unanswered transactions took it, because an old state
           // may still show an earlier candidacy of this session.
           if (this.#isTakenUnanswered(entry)) return this.#record(entry.modifyIndex)
-          retryMs = await this.#freeRestored(entry, pace)
+          retryMs = await this.#freeRestored(entry, retry)
         } else if (entry?.session !== undefined) {
           waiting()
-          this.#reportRival(entry, pace.firstIndex)
-          pace.isContested = true
-        } else if (pace.isContested && (entry === undefined || pace.jitterMs > 0)) {
-          pace.isContested = false
+          this.#reportRival(entry, retry.firstIndex)
+          retry.isContested = true
+        } else if (retry.isContested && (entry === undefined || retry.jitterMs > 0)) {
+          retry.isContested = false
           // Consul applies the lock delay when an operator ends a session, but not when one deletes the key, so we
           // do.
           const { env, lockDelayMs } = this.#options
-          retryMs = entry === undefined ? lockDelayMs : between(env.random, 0, pace.jitterMs)
+          retryMs = entry === undefined ? lockDelayMs : between(env.random, 0, retry.jitterMs)
         } else if ((retryMs = await this.#leftServer.leftMs(entry, call)) > 0) waiting()
         else {
           signal.throwIfAborted()
           const result = await this.#take(entry)
           if (result.is === 'applied') return this.#record(result.index())
-          retryMs = this.#retryMs(result.why, pace)
+          retryMs = this.#retryMs(result.why, retry)
         }
       }
       await this.#followed.next(state, retryMs, { clock, signal })
@@ -151,12 +151,12 @@ export class ConsulLock {
    * waits first, because the leader from before the restore may still trust its lease. Resolves with the time until
    * the next check, in ms.
    */
-  async #freeRestored({ modifyIndex }: KvEntry, pace: Pace): Promise<number> {
+  async #freeRestored({ modifyIndex }: KvEntry, retry: RetryState): Promise<number> {
     const { env, leaseMs, lockDelayMs } = this.#options
     const nowMs = env.clock.monotonicMs()
-    if (pace.own?.index !== modifyIndex)
-      pace.own = { index: modifyIndex, untilMs: nowMs + leaseMs + lockDelayMs }
-    if (nowMs < pace.own.untilMs) return pace.own.untilMs - nowMs
+    if (retry.own?.index !== modifyIndex)
+      retry.own = { index: modifyIndex, untilMs: nowMs + leaseMs + lockDelayMs }
+    if (nowMs < retry.own.untilMs) return retry.own.untilMs - nowMs
     await this.#transact([supposing(modifyIndex), this.#lock('unlock')], this.#claim.signal)
     return leaseMs
   }
@@ -172,19 +172,19 @@ export class ConsulLock {
   }
 
   /** Returns the pause after a refused transaction, or undefined to wait until the key changes. */
-  #retryMs(why: TxnRefusal, pace: Pace): number | undefined {
+  #retryMs(why: TxnRefusal, retry: RetryState): number | undefined {
     if (why === 'no-session') {
       this.#options.sessionGone()
       throw sessionGone()
     }
     if (this.#unanswered === undefined) this.#claim.waiting()
     if (why === 'lock-delay') {
-      const { delayedMs } = pace
-      pace.delayedMs = Math.min(DELAYED_MAX_MS, delayedMs * 1.5)
+      const { delayedMs } = retry
+      retry.delayedMs = Math.min(DELAYED_MAX_MS, delayedMs * 1.5)
       return between(this.#options.env.random, delayedMs / 2, delayedMs)
     }
-    pace.isContested = true
-    pace.jitterMs = Math.min(JITTER_MAX_MS, Math.max(JITTER_FIRST_MS, pace.jitterMs * 2))
+    retry.isContested = true
+    retry.jitterMs = Math.min(JITTER_MAX_MS, Math.max(JITTER_FIRST_MS, retry.jitterMs * 2))
     return undefined
   }
 

@@ -5,7 +5,7 @@ import { keyOf } from '../../clients/consul/layout.ts'
 import { foreignUse, ownLeaderIn } from '../../clients/consul/lock-value.ts'
 import { MandateError } from '../../errors.ts'
 import type { BackendEnv, LeaderRecord, ObserveEvents } from '../../contract/backend.ts'
-import { LeaderNews } from '../../runtime/leader-updates.ts'
+import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 import type { ConsulSettings } from './options.ts'
 
@@ -30,23 +30,23 @@ export function observeKey(
   election: string,
   on: ObserveEvents,
 ): { close(): void } {
-  const news = new LeaderNews(on)
+  const updates = new LeaderUpdates(on)
   /**
    * The ModifyIndex of the entry whose holder was last looked up. Under a busy prefix, the same entry arrives many
    * times.
    */
   let lookedUp: bigint | undefined
   const led = ({ token, ...leader }: LeaderRecord): void =>
-    news.led({ ...leader, token: token + settings.tokenBase })
+    updates.led({ ...leader, token: token + settings.tokenBase })
   const show = async (entry: KvEntry | undefined): Promise<void> => {
     if (entry !== undefined && entry.modifyIndex === lookedUp) return
     lookedUp = undefined
     const reason = entry && foreignUse(entry.flags)
     if (entry !== undefined && reason !== undefined) {
       const { key: name } = entry
-      return news.unknown(new MandateError('INVALID_NAME', `the key ${name} ${reason}`, { name, reason }))
+      return updates.unknown(new MandateError('INVALID_NAME', `the key ${name} ${reason}`, { name, reason }))
     }
-    if (entry?.session === undefined) return news.vacant()
+    if (entry?.session === undefined) return updates.vacant()
     const own = ownLeaderIn(entry)
     if (own !== undefined) return led(own)
     lookedUp = entry.modifyIndex
@@ -56,7 +56,7 @@ export function observeKey(
   }
   const failed = (error: unknown): void => {
     lookedUp = undefined
-    news.unknown(error)
+    updates.unknown(error)
   }
   let isOpen = true
   let following: { close(): void } | undefined

@@ -6,7 +6,7 @@ import { backOffMs } from '../../waiting/back-off.ts'
 import { pause } from '../../waiting/pause.ts'
 import { otherExclusivity } from '../../contract/other-exclusivity.ts'
 import type { Bid, NamedRow, Release, SessionIdentity } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import { RowReader } from './row-reader.ts'
 import { leaderIn } from './snapshot.ts'
 import { hasStandby, StandbyRow } from './standbys.ts'
@@ -32,7 +32,7 @@ const RESERVED_POLLS = 3
 
 export class Campaign {
   readonly claim: Claim
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #session: CampaignSession
   /** The token of the win. */
   #token: bigint | undefined
@@ -48,15 +48,15 @@ export class Campaign {
   /** How often `release` has found the row locked. It is never reset, because later calls have their own back-off. */
   #lockedReleases = 0
 
-  constructor(host: DatabaseHost, session: CampaignSession, claim: Claim) {
-    this.#host = host
+  constructor(context: DatabaseContext, session: CampaignSession, claim: Claim) {
+    this.#context = context
     this.#session = session
     this.claim = claim
   }
 
   /** For how long it has held the election. Undefined if it does not. */
   get ledMs(): number | undefined {
-    return this.#token === undefined ? undefined : this.#host.env.clock.monotonicMs() - this.#wonAtMs
+    return this.#token === undefined ? undefined : this.#context.env.clock.monotonicMs() - this.#wonAtMs
   }
 
   /**
@@ -64,11 +64,11 @@ export class Campaign {
    * lead.
    */
   async acquire(yieldUntilMs: number): Promise<bigint> {
-    const { env, history } = this.#host
+    const { env, history: dataLoss } = this.#context
     this.#yieldUntilMs = yieldUntilMs
     const token = await this.#win()
-    const waitMs = history.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
-    if (waitMs > 0) await this.#waitOutDoubt(waitMs)
+    const waitMs = dataLoss.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
+    if (waitMs > 0) await this.#waitAfterDataLoss(waitMs)
     return token
   }
 
@@ -82,10 +82,10 @@ export class Campaign {
     this.#unlisten?.()
     let token = this.#token ?? this.#openBid?.token
     while (token !== undefined && !(await this.#session.free({ name, token, successor }))) {
-      const row = await this.#host.read(name)
+      const row = await this.#context.read(name)
       const isMine = row.session === this.#session.id
       if (row.token === token && isMine)
-        await this.#waitOutLock(++this.#lockedReleases, this.#host.closed.signal)
+        await this.#waitOutLock(++this.#lockedReleases, this.#context.closed.signal)
       // If the row is locked, the open bid may be waiting for it.
       if (row.token === token && !isMine) this.#session.leftBehind()
       token = isMine ? row.token : undefined
@@ -96,7 +96,7 @@ export class Campaign {
   }
 
   async publish(metadata: Metadata, o: Cancellable): Promise<boolean> {
-    const { queue, table } = this.#host
+    const { queue, table } = this.#context
     const { id: session, candidateId: holder } = this.#session
     const name = this.claim.election
     for (let attempt = 1; this.#token !== undefined; attempt++) {
@@ -109,13 +109,13 @@ export class Campaign {
   }
 
   /** Reports the loss of the election if its row no longer shows the win. `read` must send a new request. */
-  async check(read = (name: string) => this.#host.read(name)): Promise<void> {
+  async check(read = (name: string) => this.#context.read(name)): Promise<void> {
     const token = this.#token
     if (token === undefined) return
     const row = await read(this.claim.election)
     const isIntact = row.token === token && row.session === this.#session.id
     if (isIntact || token !== this.#token || this.claim.signal.aborted) return
-    if (row.token <= token) this.#host.history.lostWrites()
+    if (row.token <= token) this.#context.history.lostWrites()
     this.#unlisten?.()
     this.#hold(undefined, undefined)
     this.#session.leftBehind()
@@ -124,21 +124,21 @@ export class Campaign {
 
   /** A losing bid locks the row until it commits, so the winner waits briefly before it retries a write. */
   async #waitOutLock(attempt: number, signal: AbortSignal): Promise<void> {
-    const { clock, random } = this.#host.env
+    const { clock, random } = this.#context.env
     if (attempt > LOCKED_RETRIES) throw lockedRow(this.claim.election)
     await pause(clock, backOffMs(random, attempt, ...RETRY_MS), signal)
   }
 
-  #waitOutDoubt(waitMs: number): Promise<void> {
+  #waitAfterDataLoss(waitMs: number): Promise<void> {
     this.claim.waiting()
-    this.#host.explainWait(waitMs, this.#session.leaseMs)
-    return pause(this.#host.env.clock, waitMs, this.claim.signal)
+    this.#context.explainWait(waitMs, this.#session.leaseMs)
+    return pause(this.#context.env.clock, waitMs, this.claim.signal)
   }
 
   async #win(): Promise<bigint> {
-    const { env, history } = this.#host
+    const { env, history: dataLoss } = this.#context
     const { election: name, signal } = this.claim
-    const reader = new RowReader(this.#host, name, signal, () =>
+    const reader = new RowReader(this.#context, name, signal, () =>
       this.#session.exchange(name, undefined, signal),
     )
     try {
@@ -146,11 +146,11 @@ export class Campaign {
       let vacant: bigint | undefined
       let hasHeldBack = false
       for (;;) {
-        const earlyMs = history.bidFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
+        const earlyMs = dataLoss.bidFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
         if (vacant !== undefined && earlyMs > 0 && !hasHeldBack) {
           hasHeldBack = true
           vacant = undefined
-          await this.#waitOutDoubt(earlyMs)
+          await this.#waitAfterDataLoss(earlyMs)
         }
         const earlierBid = this.#openBid
         const row = await (vacant === undefined ? reader.read() : this.#bid(vacant))
@@ -167,7 +167,7 @@ export class Campaign {
 
   #bid(token: bigint): Promise<NamedRow> {
     const { election: name, exclusivity, metadata, signal } = this.claim
-    const { highest } = this.#host.history
+    const { highest } = this.#context.history
     const above = highest > token ? highest : token
     const isBlocked = this.#vacancy?.token === token && this.#vacancy.bids > 1
     const bid = { name, token, above, exclusivity, isBlocked, metadata: JSON.stringify(metadata) }
@@ -184,18 +184,18 @@ export class Campaign {
   #compareWithLast(row: NamedRow): void {
     const { token, lease } = row
     const last = this.#lastLeader
-    if (last !== undefined && token < last.token) this.#host.history.lostWrites(last.seenAtMs)
+    if (last !== undefined && token < last.token) this.#context.history.lostWrites(last.seenAtMs)
     if (last !== undefined && token > last.token && lease !== null) this.claim.rivalIsAlive?.(leaderIn(row))
-    this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#host.env.clock.monotonicMs() }
+    this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
   }
 
   /** Resolves with the token to bid on, or with undefined if the row has to be read again. */
   async #awaitVacancy(row: NamedRow, reader: RowReader): Promise<bigint | undefined> {
-    const { env, leases } = this.#host
+    const { env, leases } = this.#context
     const { lease, token, exclusivity = 'time' } = row
     const leftMs = lease === null ? 0 : leases.leftMs(lease)
     if (leftMs > 0) {
-      if (exclusivity !== this.claim.exclusivity && this.#host.aliveForMs(row) > 0)
+      if (exclusivity !== this.claim.exclusivity && this.#context.aliveForMs(row) > 0)
         throw otherExclusivity(this.claim, exclusivity)
       this.#vacancy = undefined
       this.#yieldUntilMs = -Infinity
@@ -207,16 +207,16 @@ export class Campaign {
     const reservedMs = this.#reservedMs(row, vacantMs)
     if (reservedMs > 0) return this.#standBy(reader, row, reservedMs)
     const yieldMs = this.#yieldUntilMs - env.clock.monotonicMs()
-    if (yieldMs > 0 && (await hasStandby(this.#host, this.claim, this.#session)))
+    if (yieldMs > 0 && (await hasStandby(this.#context, this.claim, this.#session)))
       return this.#standBy(reader, row, yieldMs)
-    if (lease !== null) await this.#host.evict(row)
+    if (lease !== null) await this.#context.evict(row)
     if (vacancy.bids++ === 0) return token
     if (vacantMs > this.#session.leaseMs && vacancy.bids > 3 && !vacancy.isReported) {
       vacancy.isReported = true
       env.report({ during: 'waiting for a transaction to end', error: blockedTakeover(row.name) })
     }
-    const notice = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
-    return notice === undefined ? token : notice.freed
+    const notification = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
+    return notification === undefined ? token : notification.freed
   }
 
   /**
@@ -225,12 +225,12 @@ export class Campaign {
    */
   #reservedMs({ token, holder, metadata }: NamedRow, vacantMs: number): number {
     if (metadata !== null || holder === null || holder === this.#session.candidateId) return 0
-    const ageMs = (this.#host.history.serverClock.earliestUs() - Number(token)) / 1000
-    return RESERVED_POLLS * this.#host.pollMs - Math.max(ageMs, vacantMs)
+    const ageMs = (this.#context.history.serverClock.earliestUs() - Number(token)) / 1000
+    return RESERVED_POLLS * this.#context.pollMs - Math.max(ageMs, vacantMs)
   }
 
   async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<bigint | undefined> {
-    this.#standby ??= new StandbyRow(this.#host, this.#session, row.name)
+    this.#standby ??= new StandbyRow(this.#context, this.#session, row.name)
     void this.#standby.write().then(() => this.claim.waiting())
     return (await reader.change(row, withinMs))?.freed
   }
@@ -242,10 +242,10 @@ export class Campaign {
 
   #won({ name, token }: NamedRow): bigint {
     this.#hold(token, undefined)
-    this.#wonAtMs = this.#host.env.clock.monotonicMs()
+    this.#wonAtMs = this.#context.env.clock.monotonicMs()
     // Remove the standby row later, so that the work need not wait while that request is built and sent.
-    if (this.#standby !== undefined) this.#host.env.clock.afterPoll(() => this.#stopWaiting())
-    this.#unlisten = this.#host.notices.listen(name, ({ by, freed }) => {
+    if (this.#standby !== undefined) this.#context.env.clock.afterPoll(() => this.#stopWaiting())
+    this.#unlisten = this.#context.notices.listen(name, ({ by, freed }) => {
       // A failure can be ignored, because the renewals would then fail as well.
       if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)
     })

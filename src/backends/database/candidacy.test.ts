@@ -4,7 +4,7 @@ import { recording, type ModelProcess } from '../../../test/support/database/mod
 import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 import type { EndingSession, SyncRequest } from './election-table.ts'
-import type { Notices } from './notices.ts'
+import type { Notifier } from './notifier.ts'
 
 /** A scene in which a process can enter `job` through the backend's contract, which tells more than an election. */
 function contractScene(kind: ServerKind = {}) {
@@ -125,16 +125,16 @@ describe('a candidate', () => {
   it('no longer asks for notices when it has won', async () => {
     const { clock, start, within, lead } = scene()
     const first = await lead(start('a'))
-    let notices: Notices | undefined
+    let notifier: Notifier | undefined
     const b = start('b', LEASE_MS, (table, env) => {
-      notices = env.notices
+      notifier = env.notices
       return table
     })
     const next = b.election('job').campaign()
     await clock.advanceAsync(50)
-    expect(notices?.areAwaited).toBe(true)
+    expect(notifier?.areAwaited).toBe(true)
     await within(10, Promise.all([first.resign(), next]))
-    expect(notices?.areAwaited).toBe(false)
+    expect(notifier?.areAwaited).toBe(false)
   })
 })
 

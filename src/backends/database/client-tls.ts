@@ -4,7 +4,7 @@
  */
 import { MandateError, messageOf } from '../../errors.ts'
 import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
-import { invalidOption, NOT_SHOWN } from '../../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../../input/invalid-option.ts'
 import { tlsOf, type UrlTls } from '../../input/url-tls.ts'
 import { readCredential } from '../../system/tls/credential-files.ts'
 import { pemOf } from '../../system/tls/pem.ts'
@@ -77,7 +77,7 @@ export function mongodbOptions(url: string): { address: string; options: SocketT
 
 function parsed(text: string): DatabaseUrl {
   const url = DatabaseUrl.parse(text)
-  if (url === undefined) throw invalidOption('database', NOT_SHOWN, `a URL; ${URL_RULES}`)
+  if (url === undefined) throw invalidOption('database', REDACTED, `a URL; ${URL_RULES}`)
   return url
 }
 

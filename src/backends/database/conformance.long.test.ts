@@ -6,9 +6,9 @@ import { backendConformance, type ConformanceWorld } from '../../testing/conform
 import { advanceUntil, manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 
-function world(hasNotices: boolean): ConformanceWorld {
+function world(hasNotifications: boolean): ConformanceWorld {
   const clock = manualClock()
-  const server = new ModelServer(clock, { hasNotices })
+  const server = new ModelServer(clock, { hasNotices: hasNotifications })
   const random = seededRandom(1)
   const processes = new Map<Backend, ModelProcess>()
   const of = (backend: Backend): ModelProcess => processes.get(backend)!
@@ -37,7 +37,7 @@ function world(hasNotices: boolean): ConformanceWorld {
   }
 }
 
-describe.each([true, false])('the driver on a model table, with notices: %s', (hasNotices) => {
+describe.each([true, false])('the driver on a model table, with notices: %s', (hasNotifications) => {
   const cases = backendConformance({
     name: 'model',
     capabilities: modelCapabilities,
@@ -46,7 +46,7 @@ describe.each([true, false])('the driver on a model table, with notices: %s', (h
       restartArbiter: 'the simulation replaces the server',
       evidence: 'the simulation ends connections',
     },
-    create: async () => world(hasNotices),
+    create: async () => world(hasNotifications),
   })
   for (const { theme, name, run, skipped } of cases) if (skipped === undefined) it(`${theme}: ${name}`, run)
 })

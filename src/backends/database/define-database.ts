@@ -6,8 +6,8 @@ import { defineStore } from '../../runtime/define-store.ts'
 import { DatabaseUrl, URL_RULES } from '../../input/database-url.ts'
 import { DatabaseDriver } from './driver.ts'
 import type { ElectionTable } from './election-table.ts'
-import { Notices } from './notices.ts'
-import { History } from './history.ts'
+import { Notifier } from './notifier.ts'
+import { DataLossTracker } from './data-loss-tracker.ts'
 import { Sweeper } from './sweeper.ts'
 import { isUrlSource } from './url-source.ts'
 import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.ts'
@@ -86,7 +86,7 @@ function hintFor(database: unknown): string {
 
 export interface TableEnv {
   readonly env: BackendEnv
-  readonly notices: Notices
+  readonly notices: Notifier
   readonly leaseMs: number
   /** How long opening a connection may take. */
   readonly connectMs: number
@@ -106,15 +106,24 @@ export function defineDatabase(
   const timing = storeTiming(options, leaseMs)
   const sessions = { unanswered: new Map<string, string>(), opened: new Map<string, string>() }
   const sweeper = new Sweeper()
-  let shared: History | undefined
+  let shared: DataLossTracker | undefined
   return defineStore(
     (env) => {
       for (const error of ignoredKeys(options))
         env.report({ during: 'reading the URL of the database', error })
-      const history = (shared ??= new History(env.clock, leaseMs))
-      const notices = new Notices(env.clock)
-      const table = create({ env, notices, leaseMs, connectMs, suspect: () => history.suspect() })
-      return new DatabaseDriver({ capabilities, table, notices, env, timing, history, sweeper, ...sessions })
+      const dataLoss = (shared ??= new DataLossTracker(env.clock, leaseMs))
+      const notifier = new Notifier(env.clock)
+      const table = create({ env, notices: notifier, leaseMs, connectMs, suspect: () => dataLoss.suspect() })
+      return new DatabaseDriver({
+        capabilities,
+        table,
+        notices: notifier,
+        env,
+        timing,
+        history: dataLoss,
+        sweeper,
+        ...sessions,
+      })
     },
     backendOptions(options, timing),
   )

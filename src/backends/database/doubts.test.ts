@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest'
 import { ModelServer } from '../../../test/support/database/model-server.ts'
 import { modelTable } from '../../../test/support/database/model-table.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
-import { History } from './history.ts'
-import { HISTORY_NOTE, TOKEN_FLOOR } from './row-names.ts'
+import { DataLossTracker } from './data-loss-tracker.ts'
+import { DATA_LOSS_MARKER, TOKEN_FLOOR } from './row-names.ts'
 
 const LEASE_MS = 1000
 const call = { signal: new AbortController().signal }
@@ -17,22 +17,22 @@ function emptyStore() {
   server.store.set('scope', 'model')
   server.rows.set(TOKEN_FLOOR, { name: TOKEN_FLOOR, token: 0n, session: null, holder: null, metadata: '7' })
   const read = async () => {
-    const view = (await table.sync({ names: [TOKEN_FLOOR, HISTORY_NOTE] }, call))!
+    const view = (await table.sync({ names: [TOKEN_FLOOR, DATA_LOSS_MARKER] }, call))!
     return { ...view, rows: view.rows.filter(({ name }) => server.rows.has(name)) }
   }
   const start = () => {
-    const history = new History(clock, LEASE_MS)
+    const dataLoss = new DataLossTracker(clock, LEASE_MS)
     return {
-      history,
+      history: dataLoss,
       adopt: async (safeFromUs: number | undefined) =>
-        history.adopt(await read(), { ...table, safeFromUs: async () => safeFromUs }, call),
+        dataLoss.adopt(await read(), { ...table, safeFromUs: async () => safeFromUs }, call),
       /** Makes a request, as a session does, and returns how long a candidate with this lease has to wait after it. */
       async waitMs(leaseMs = LEASE_MS): Promise<number> {
         const view = await read()
-        history.serverClock.saw(view.nowUs)
-        history.saw(view)
-        await history.warnOthers(table, call)
-        return Math.max(0, history.workFromMs(leaseMs) - clock.monotonicMs())
+        dataLoss.serverClock.saw(view.nowUs)
+        dataLoss.saw(view)
+        await dataLoss.warnOthers(table, call)
+        return Math.max(0, dataLoss.workFromMs(leaseMs) - clock.monotonicMs())
       },
     }
   }
@@ -66,8 +66,8 @@ describe('a store without a note', () => {
   it('gets one whose wait starts now, if a lease of an earlier version has long to run', async () => {
     const { server, start } = emptyStore()
     await start().adopt(server.nowUs + 8_000_000)
-    const note: unknown = JSON.parse(server.read(HISTORY_NOTE).metadata!)
-    expect(note).toEqual({ serial: 0, identity: server.identity, sinceUs: server.nowUs, leaseMs: 8000 })
+    const marker: unknown = JSON.parse(server.read(DATA_LOSS_MARKER).metadata!)
+    expect(marker).toEqual({ serial: 0, identity: server.identity, sinceUs: server.nowUs, leaseMs: 8000 })
   })
 
   it('is waited for a lease if the table cannot tell', async () => {

@@ -14,13 +14,13 @@ import type { SessionDriver, SessionEvents, StoreDriver } from '../../runtime/se
 import { settledOrAborted } from '../../waiting/abort.ts'
 import type { Call, EndingSession } from './election-table.ts'
 import { observe } from './observe.ts'
-import { DatabaseHost, type Database } from './host.ts'
+import { DatabaseContext, type Database } from './context.ts'
 import { join } from './join.ts'
 import { STANDBY_LEASES } from './leases.ts'
 import { listElections } from './list-elections.ts'
 import { askLeader } from './mailbox.ts'
-import { askWithin } from './request-queue.ts'
-import { HISTORY_NOTE, memoName } from './row-names.ts'
+import { withTimeout } from './request-queue.ts'
+import { DATA_LOSS_MARKER, memoName } from './row-names.ts'
 import { DatabaseSession } from './session.ts'
 import type { Sweeper } from './sweeper.ts'
 
@@ -46,25 +46,25 @@ export class DatabaseDriver implements StoreDriver {
     hasTimeLimits: true,
     read: async (election, o) => {
       if (this.#hasStore === undefined) await this.#prepare(o)
-      return (await this.#host.read(memoName(election), o.signal)).metadata
+      return (await this.#context.read(memoName(election), o.signal)).metadata
     },
     write: async (election, { from, to }, o) => {
       if (this.#hasStore !== true) await this.#createIfMissing(o)
       const name = memoName(election)
-      return (await this.#host.swaps.add({ name, from, to }, o.signal)).has(name) ? MEMO_STORED : undefined
+      return (await this.#context.swaps.add({ name, from, to }, o.signal)).has(name) ? MEMO_STORED : undefined
     },
     onRelease: async (election, listener) => {
-      const { notices } = this.#host
+      const { notices: notifier } = this.#context
       // A notice without a session stands for a gap, in which any change may have been missed.
-      const close = notices.listen(
+      const close = notifier.listen(
         election,
         ({ by, freed }) => (freed !== undefined || by === '') && listener(),
       )
       // A table that asks for notices only while somebody waits may stop doing so at any time.
-      return { arrive: () => notices.arrive && notices.onAwaited === undefined, close }
+      return { arrive: () => notifier.arrive && notifier.onAwaited === undefined, close }
     },
   }
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #sweeper: Sweeper
   readonly #unanswered: Map<string, string>
   readonly #opened: Map<string, string>
@@ -77,37 +77,40 @@ export class DatabaseDriver implements StoreDriver {
     this.#unanswered = unanswered
     this.#opened = opened
     this.#sweeper = sweeper
-    this.#host = new DatabaseHost(database)
+    this.#context = new DatabaseContext(database)
   }
 
   async scope(o: Cancellable): Promise<string> {
     if (this.#hasStore === undefined) await this.#prepare(o)
-    if (this.#host.history.scope === undefined) await this.#host.read(HISTORY_NOTE, o.signal)
+    if (this.#context.history.scope === undefined) await this.#context.read(DATA_LOSS_MARKER, o.signal)
     return this.scopeOf()
   }
 
   /** Empty until the store exists. Nobody leads before that, so no token has this scope. */
   scopeOf(): string {
-    return this.#host.history.scope ?? ''
+    return this.#context.history.scope ?? ''
   }
 
   async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
-    const { timing } = this.#host
+    const { timing } = this.#context
     const { candidateId, leaseMs = timing.leaseMs } = request
     await this.#createIfMissing(o)
     const key = `${leaseMs} ${candidateId}`
     const id = this.#unanswered.get(key) ?? this.#newSessionId()
     this.#unanswered.set(key, id)
     const wanted = { id, candidateId, leaseMs, forMs: leaseMs * STANDBY_LEASES }
-    const joined = await join(this.#host, wanted, { signal: o.signal, ownId: this.#opened.get(candidateId) })
+    const joined = await join(this.#context, wanted, {
+      signal: o.signal,
+      ownId: this.#opened.get(candidateId),
+    })
     this.#unanswered.delete(key)
     this.#opened.set(candidateId, id)
     const closed = (): void => void (this.#opened.get(candidateId) === id && this.#opened.delete(candidateId))
-    return new DatabaseSession(this.#host, joined, { sweeper: this.#sweeper, on, closed })
+    return new DatabaseSession(this.#context, joined, { sweeper: this.#sweeper, on, closed })
   }
 
   async releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released'> {
-    const { queue, table } = this.#host
+    const { queue, table } = this.#context
     const session = JSON.parse(ticket.session) as EndingSession
     if (this.#hasStore === true || (await this.#prepare(o)))
       await queue.run((call) => table.leave(session, call), o)
@@ -115,49 +118,49 @@ export class DatabaseDriver implements StoreDriver {
   }
 
   observe(election: string, on: ObserveEvents): { close(): void } {
-    return observe(this.#host, election, on)
+    return observe(this.#context, election, on)
   }
 
   requestHandover(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'> {
-    return askLeader(this.#host, request, o)
+    return askLeader(this.#context, request, o)
   }
 
   async listElections(o: ListOptions): Promise<ElectionList> {
     if (this.#hasStore === undefined) await this.#prepare(o)
-    return listElections(this.#host, o)
+    return listElections(this.#context, o)
   }
 
   async close(): Promise<void> {
-    this.#host.closed.abort(new Error('the backend was closed'))
-    await this.#host.table.close()
+    this.#context.closed.abort(new Error('the backend was closed'))
+    await this.#context.table.close()
   }
 
   #newSessionId(): string {
-    const { env, table } = this.#host
+    const { env, table } = this.#context
     const random = env.random.id()
     return table.sessionId?.(random) ?? random
   }
 
   async #prepare({ signal }: Cancellable): Promise<boolean> {
-    const { table } = this.#host
-    this.#preparing ??= this.#patiently((call) => table.prepare(call)).finally(
+    const { table } = this.#context
+    this.#preparing ??= this.#withStartupTimeout((call) => table.prepare(call)).finally(
       () => (this.#preparing = undefined),
     )
     return (this.#hasStore = await settledOrAborted(this.#preparing, signal))
   }
 
   async #createIfMissing(o: Cancellable): Promise<void> {
-    const { table, history } = this.#host
+    const { table, history: dataLoss } = this.#context
     if (await this.#prepare(o)) return
-    const create = (call: Call): Promise<void> => table.create(history.scope, call)
-    this.#creating ??= this.#patiently(create).finally(() => (this.#creating = undefined))
+    const create = (call: Call): Promise<void> => table.create(dataLoss.scope, call)
+    this.#creating ??= this.#withStartupTimeout(create).finally(() => (this.#creating = undefined))
     await settledOrAborted(this.#creating, o.signal)
     this.#hasStore = true
   }
 
-  #patiently<T>(request: (call: Call) => Promise<T>): Promise<T> {
-    const { env, closed, timing } = this.#host
+  #withStartupTimeout<T>(request: (call: Call) => Promise<T>): Promise<T> {
+    const { env, closed, timing } = this.#context
     const timeoutMs = Math.min(Math.max(START_MS[0], timing.leaseMs / 2), START_MS[1])
-    return askWithin(env.clock, { timeoutMs, signal: closed.signal }, (signal) => request({ signal }))
+    return withTimeout(env.clock, { timeoutMs, signal: closed.signal }, (signal) => request({ signal }))
   }
 }

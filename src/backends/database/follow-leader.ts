@@ -1,9 +1,9 @@
 import type { Cancellable, LeaderRecord, ObserveEvents } from '../../contract/backend.ts'
-import { LeaderNews } from '../../runtime/leader-updates.ts'
-import type { Notices } from './notices.ts'
+import { LeaderUpdates } from '../../runtime/leader-updates.ts'
+import type { Notifier } from './notifier.ts'
 
 export interface Readings {
-  readonly notices: Notices
+  readonly notices: Notifier
   /**
    * Resolves with undefined if the result is older than an earlier one. `isNoticed` is true if there may be a new
    * leader.
@@ -17,20 +17,20 @@ export interface Readings {
 export function followLeader(
   name: string,
   on: ObserveEvents,
-  { notices, read, againInMs }: Readings,
+  { notices: notifier, read, againInMs }: Readings,
 ): { close(): void } {
   const closed = new AbortController()
-  const reader = notices.reader(name, closed.signal)
-  const news = new LeaderNews(on)
+  const reader = notifier.reader(name, closed.signal)
+  const updates = new LeaderUpdates(on)
   const follow = async (): Promise<void> => {
     let isNoticed = true
     while (!closed.signal.aborted) {
       try {
         const leader = await read(closed, isNoticed)
-        if (leader === null) news.vacant()
-        else if (leader !== undefined) news.led(leader)
+        if (leader === null) updates.vacant()
+        else if (leader !== undefined) updates.led(leader)
       } catch (error) {
-        news.unknown(error)
+        updates.unknown(error)
         await reader.rest()
       }
       isNoticed = (await reader.next(againInMs())) !== undefined

@@ -81,8 +81,15 @@ describe('a leader that resigns and campaigns again', () => {
     [100, 'it does not matter who leads, as with a job', { ledMs: 5000, isJob: true }],
     [30, 'other work waits for it', { ledMs: 5000, isUrgent: true }],
   ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
-    const { ledMs, hasNotices = false, isAsked = false, isJob = false, isAlone = false, isUrgent } = term
-    const { clock, start, within } = scene({ hasNotices })
+    const {
+      ledMs,
+      hasNotices: hasNotifications = false,
+      isAsked = false,
+      isJob = false,
+      isAlone = false,
+      isUrgent,
+    } = term
+    const { clock, start, within } = scene({ hasNotices: hasNotifications })
     const [a, b] = [start('a', 30_000), start('b', 30_000)]
     const election = a.election('job')
     const options = { [HINTS]: { takesTurns: !isJob, isUrgent }, onHandoverRequest: () => undefined }

@@ -3,9 +3,9 @@ import { duplicateId } from '../../errors.ts'
 import { idInUse, sessionGone, twoLeases } from '../../runtime/session/failures.ts'
 import { pause } from '../../waiting/pause.ts'
 import type { Call, NewSession, SessionRow, View } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import { STANDBY_LEASES } from './leases.ts'
-import { HISTORY_NOTE } from './row-names.ts'
+import { DATA_LOSS_MARKER } from './row-names.ts'
 
 export interface JoinedSession extends NewSession {
   readonly view: View
@@ -20,17 +20,17 @@ export interface JoinedSession extends NewSession {
  * @throws DUPLICATE_ID if the other session keeps being renewed
  */
 export async function join(
-  host: DatabaseHost,
+  context: DatabaseContext,
   session: NewSession,
   { signal, ownId }: Cancellable & { readonly ownId: string | undefined },
 ): Promise<JoinedSession> {
-  const { env, table, queue, leases } = host
+  const { env, table, queue, leases } = context
   const { candidateId, leaseMs } = session
   const expiries = new Set<number>()
   for (let misses = 0; misses < 3;) {
     const sentAtMs = env.clock.monotonicMs()
     await queue.run((call) => table.join(session, call), { signal })
-    const view = await firstView(host, session, { signal })
+    const view = await firstView(context, session, { signal })
     const { own } = view
     if (own === null) {
       misses++
@@ -47,10 +47,10 @@ export async function join(
     const leftMs = isMine ? 0 : leases.leftMs(own, STANDBY_LEASES)
     if (leftMs <= 0) {
       misses++
-      await host.evict({ lease: own, holder: candidateId })
+      await context.evict({ lease: own, holder: candidateId })
       continue
     }
-    if (expiries.size === 0 && own.id === ownId) reportOwnSession(host, session, own, leftMs)
+    if (expiries.size === 0 && own.id === ownId) reportOwnSession(context, session, own, leftMs)
     else if (expiries.size === 0) env.report(idInUse(candidateId, leftMs))
     // One renewal proves nothing, because the last one of a dead process may arrive late.
     if (expiries.add(own.expiresAtUs).size > 2) throw duplicateId(candidateId)
@@ -60,16 +60,16 @@ export async function join(
 }
 
 /** Reads the session's row, and decides whether a new process can trust the store. */
-async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable): Promise<View> {
-  const { history, table, sessionQueue } = host
+async function firstView(context: DatabaseContext, session: NewSession, o: Cancellable): Promise<View> {
+  const { history: dataLoss, table, sessionQueue } = context
   let isAdopted = false
   const read = async (call: Call): Promise<View | undefined> => {
-    const { view } = await host.sync({ session, names: [HISTORY_NOTE] }, call)
+    const { view } = await context.sync({ session, names: [DATA_LOSS_MARKER] }, call)
     if (view === undefined) throw sessionGone()
-    if (!isAdopted && (await history.adopt(view, table, call))) return undefined
-    history.saw(view)
-    if (view.identity === null && !isAdopted) history.unwatched()
-    await history.warnOthers(table, call)
+    if (!isAdopted && (await dataLoss.adopt(view, table, call))) return undefined
+    dataLoss.saw(view)
+    if (view.identity === null && !isAdopted) dataLoss.unwatched()
+    await dataLoss.warnOthers(table, call)
     return view
   }
   for (; ; isAdopted = true) {
@@ -80,7 +80,7 @@ async function firstView(host: DatabaseHost, session: NewSession, o: Cancellable
 
 /** Explains the wait for an earlier session of this process. Up to a lease is routine after an outage. */
 function reportOwnSession(
-  { env }: DatabaseHost,
+  { env }: DatabaseContext,
   { candidateId, leaseMs }: NewSession,
   earlier: SessionRow,
   leftMs: number,

@@ -5,7 +5,7 @@ import type { ServerClock } from './server-clock.ts'
 /** A session without an election lives for this many leases, and is renewed once per lease. */
 export const STANDBY_LEASES = 3
 
-interface Sighting {
+interface ObservedSession {
   readonly row: SessionRow
   /** When this expiry was first read, in `clock.monotonicMs()`. */
   readonly sinceMs: number
@@ -15,7 +15,7 @@ interface Sighting {
 export class Leases {
   readonly #clock: Clock
   readonly #serverClock: ServerClock
-  readonly #sightings = new Map<string, Sighting>()
+  readonly #observed = new Map<string, ObservedSession>()
 
   constructor(clock: Clock, serverClock: ServerClock) {
     this.#clock = clock
@@ -23,15 +23,15 @@ export class Leases {
   }
 
   saw(row: SessionRow): void {
-    const known = this.#sightings.get(row.id)
+    const known = this.#observed.get(row.id)
     if (known?.row.expiresAtUs === row.expiresAtUs) return
     if (known === undefined) this.#forgetOld()
-    this.#sightings.set(row.id, { row, sinceMs: this.#clock.monotonicMs() })
+    this.#observed.set(row.id, { row, sinceMs: this.#clock.monotonicMs() })
   }
 
   /** The row of this session as it was last read. */
   newest(session: string): SessionRow | undefined {
-    return this.#sightings.get(session)?.row
+    return this.#observed.get(session)?.row
   }
 
   /**
@@ -41,7 +41,7 @@ export class Leases {
    */
   leftMs(row: SessionRow, leases = 1): number {
     const nowMs = this.#clock.monotonicMs()
-    const known = this.#sightings.get(row.id)
+    const known = this.#observed.get(row.id)
     const sinceMs = known?.row.expiresAtUs === row.expiresAtUs ? known.sinceMs : nowMs
     const expiresAtMs = this.#serverClock.latestMs(row.expiresAtUs, row.leaseMs)
     const certainAtMs = Math.min(sinceMs, this.#serverClock.sameSinceMs) + row.leaseMs
@@ -50,7 +50,7 @@ export class Leases {
 
   #forgetOld(): void {
     const nowMs = this.#clock.monotonicMs()
-    for (const [id, { row, sinceMs }] of this.#sightings)
-      if (nowMs - sinceMs > 2 * STANDBY_LEASES * row.leaseMs) this.#sightings.delete(id)
+    for (const [id, { row, sinceMs }] of this.#observed)
+      if (nowMs - sinceMs > 2 * STANDBY_LEASES * row.leaseMs) this.#observed.delete(id)
   }
 }

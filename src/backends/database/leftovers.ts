@@ -1,5 +1,5 @@
 import type { CampaignSession } from './campaign.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import { isElection, isStandby } from './row-names.ts'
 import { KEPT_LEASES } from './sweeper.ts'
 
@@ -8,7 +8,7 @@ import { KEPT_LEASES } from './sweeper.ts'
  * bid arrived late. The session would otherwise keep such an election occupied without leading it.
  */
 export class Leftovers {
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #session: CampaignSession
   readonly #isCampaigning: (election: string) => boolean
   #version: number
@@ -18,12 +18,16 @@ export class Leftovers {
   #checkedAtMs: number
   #isChecking = false
 
-  constructor(host: DatabaseHost, session: CampaignSession, isCampaigning: (election: string) => boolean) {
-    this.#host = host
+  constructor(
+    context: DatabaseContext,
+    session: CampaignSession,
+    isCampaigning: (election: string) => boolean,
+  ) {
+    this.#context = context
     this.#session = session
     this.#isCampaigning = isCampaigning
-    this.#version = host.history.version
-    this.#checkedAtMs = host.env.clock.monotonicMs()
+    this.#version = context.history.version
+    this.#checkedAtMs = context.env.clock.monotonicMs()
   }
 
   suspect(): void {
@@ -31,7 +35,7 @@ export class Leftovers {
   }
 
   released(): void {
-    this.#releasedAtMs = this.#host.env.clock.monotonicMs()
+    this.#releasedAtMs = this.#context.env.clock.monotonicMs()
   }
 
   /**
@@ -39,13 +43,13 @@ export class Leftovers {
    * release.
    */
   async freeIfDue(): Promise<void> {
-    const { env, history } = this.#host
+    const { env, history: dataLoss } = this.#context
     if (this.#isChecking || this.#releasedAtMs === -Infinity) return
     const nowMs = env.clock.monotonicMs()
     const pauseMs = KEPT_LEASES * this.#session.leaseMs
     const isRoutine = nowMs - this.#checkedAtMs > pauseMs && this.#checkedAtMs < this.#releasedAtMs + pauseMs
-    if (!isRoutine && !this.#isSuspected && this.#version === history.version) return
-    this.#version = history.version
+    if (!isRoutine && !this.#isSuspected && this.#version === dataLoss.version) return
+    this.#version = dataLoss.version
     this.#checkedAtMs = nowMs
     this.#isSuspected = false
     this.#isChecking = true
@@ -55,11 +59,11 @@ export class Leftovers {
 
   async #free(): Promise<void> {
     const { id } = this.#session
-    for await (const rows of this.#host.pages({ session: id })) {
+    for await (const rows of this.#context.pages({ session: id })) {
       const freeing = rows.map(async ({ name, token, session, metadata }) => {
         if (session !== id) return
         if (isStandby(name) && !this.#isCampaigning(metadata ?? ''))
-          await this.#host.removals.add({ name, token })
+          await this.#context.removals.add({ name, token })
         // A campaign frees a stale row itself, unless it is cancelled first.
         if (!isElection(name) || this.#isCampaigning(name)) return
         if (!(await this.#session.free({ name, token, successor: null }))) this.suspect()

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { pause } from '../../waiting/pause.ts'
 import { Link, POOL_HINT } from './link.ts'
-import { Notices } from './notices.ts'
-import { askWithin } from './request-queue.ts'
+import { Notifier } from './notifier.ts'
+import { withTimeout } from './request-queue.ts'
 
 it('reports a connection timeout as such, and not as a cancellation by the caller', async () => {
   const clock = manualClock()
@@ -38,7 +38,9 @@ it.each([
   }
   const link = new Link({ clock, connectMs: 2000, open })
   const ask = async (ms: number): Promise<unknown> => {
-    const answer = askWithin(clock, { timeoutMs: 800 }, (signal) => link.run(signal, () => pause(clock, ms)))
+    const answer = withTimeout(clock, { timeoutMs: 800 }, (signal) =>
+      link.run(signal, () => pause(clock, ms)),
+    )
     const outcome = answer.catch((error: unknown) => error)
     await clock.advanceAsync(800)
     return outcome
@@ -50,16 +52,16 @@ it.each([
 
 it('wakes the readers once when a connection with notices is lost', async () => {
   const clock = manualClock()
-  const notices = new Notices(clock)
+  const notifier = new Notifier(clock)
   let lose = (): void => undefined
   const open = ({ lost }: { readonly lost: () => void }) => {
     lose = lost
-    notices.arrive = true
+    notifier.arrive = true
     return Promise.resolve({ close: () => Promise.resolve() })
   }
   const { signal } = new AbortController()
-  await new Link({ clock, notices, connectMs: 2000, open }).run(signal, () => Promise.resolve())
-  const reader = notices.reader('billing', signal)
+  await new Link({ clock, notices: notifier, connectMs: 2000, open }).run(signal, () => Promise.resolve())
+  const reader = notifier.reader('billing', signal)
   const isWoken = async (): Promise<boolean> => {
     const next = reader.next(1000)
     lose()

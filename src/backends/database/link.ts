@@ -2,12 +2,12 @@
 import type { Clock } from '../../seams/clock.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { NoAnswer, answerWithin } from '../../waiting/within.ts'
-import type { Notices } from './notices.ts'
+import type { Notifier } from './notifier.ts'
 
 export interface LinkOptions<Open> {
   readonly clock: Clock
   /** The notices that arrive over this connection. */
-  readonly notices?: Notices
+  readonly notices?: Notifier
   readonly connectMs: number
   /** A likely reason, other than the network, why no connection can be opened. */
   readonly hint?: string | undefined
@@ -75,7 +75,7 @@ export class Link<Open extends { close(): Promise<void> }> {
   }
 
   #connect(): Promise<Open> {
-    const { clock, notices, connectMs, hint, open } = this.#options
+    const { clock, notices: notifier, connectMs, hint, open } = this.#options
     const attempt = (this.#attempt = new AbortController())
     const timer = clock.setTimer(connectMs, () =>
       attempt.abort(
@@ -85,10 +85,10 @@ export class Link<Open extends { close(): Promise<void> }> {
       ),
     )
     const lost = (): void => {
-      const wasListening = this.#connection === connecting && notices?.arrive === true
+      const wasListening = this.#connection === connecting && notifier?.arrive === true
       this.#drop(connecting)
       // Readers that rely on notices would now sleep for a lease, so wake them. Their next read opens a new connection.
-      if (wasListening) notices.wake()
+      if (wasListening) notifier.wake()
     }
     const opening = open({ signal: attempt.signal, lost })
     const connecting = settledOrAborted(opening, attempt.signal)
@@ -103,7 +103,7 @@ export class Link<Open extends { close(): Promise<void> }> {
       (opened) => {
         if (this.#connection === connecting) this.current = opened
         // Any notices that were sent before this connection opened have been missed.
-        notices?.received()
+        notifier?.received()
       },
       () => this.#drop(connecting),
     )
@@ -112,10 +112,10 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   #drop(connection: Promise<Open>): void {
     if (this.#connection !== connection) return
-    const { notices } = this.#options
+    const { notices: notifier } = this.#options
     this.#connection = undefined
     this.current = undefined
-    if (notices !== undefined) notices.arrive = false
+    if (notifier !== undefined) notifier.arrive = false
     this.#end(connection)
   }
 

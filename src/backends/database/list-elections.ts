@@ -1,30 +1,30 @@
 import type { ElectionList, ElectionListing, ListOptions } from '../../contract/election-list.ts'
 import type { NamedRow } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
-import { HISTORY_NOTE, isElection, isStandby, MEMO_PREFIX, standbyPrefix } from './row-names.ts'
+import type { DatabaseContext } from './context.ts'
+import { DATA_LOSS_MARKER, isElection, isStandby, MEMO_PREFIX, standbyPrefix } from './row-names.ts'
 import { leaderIn } from './snapshot.ts'
 
 const ROWS_MAX = 50_000
 
 /** Reads the elections of a store with their standbys, page by page. */
 export async function listElections(
-  host: DatabaseHost,
+  context: DatabaseContext,
   { election, signal }: ListOptions,
 ): Promise<ElectionList> {
   // This read also provides the server's time.
-  const named = await host.read(election ?? HISTORY_NOTE, signal)
-  const listings = new Map(election === undefined ? [] : [[election, listingOf(host, named)]])
+  const named = await context.read(election ?? DATA_LOSS_MARKER, signal)
+  const listings = new Map(election === undefined ? [] : [[election, listingOf(context, named)]])
   const standbys = new Map<string, NamedRow>()
   let hasMore = false
-  for await (const rows of host.pages(
+  for await (const rows of context.pages(
     election === undefined ? {} : { namePrefix: standbyPrefix(election) },
     signal,
   )) {
     hasMore = listings.size + standbys.size >= ROWS_MAX
     if (hasMore) break
     for (const row of rows) {
-      if (isStandby(row.name) && host.aliveForMs(row) > 0) standbys.set(row.name, row)
-      if (isElection(row.name) && election === undefined) listings.set(row.name, listingOf(host, row))
+      if (isStandby(row.name) && context.aliveForMs(row) > 0) standbys.set(row.name, row)
+      if (isElection(row.name) && election === undefined) listings.set(row.name, listingOf(context, row))
     }
   }
   for (const { holder, metadata } of [...standbys.values()].sort((a, b) => Number(a.token - b.token))) {
@@ -32,25 +32,31 @@ export async function listElections(
     if (holder !== null && holder !== listing?.leader?.id) listing?.waiting.push(holder)
   }
   const elections = [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  const memos = election === undefined ? await electionsWithMemo(host, signal) : []
-  return { elections, ...(memos.length > 0 && { memos }), hasMore, tokenScope: host.history.scope ?? '' }
+  const memos = election === undefined ? await electionsWithMemo(context, signal) : []
+  return { elections, ...(memos.length > 0 && { memos }), hasMore, tokenScope: context.history.scope ?? '' }
 }
 
-async function electionsWithMemo(host: DatabaseHost, signal: AbortSignal | undefined): Promise<string[]> {
+async function electionsWithMemo(
+  context: DatabaseContext,
+  signal: AbortSignal | undefined,
+): Promise<string[]> {
   const names = new Set<string>()
-  for await (const rows of host.pages({ namePrefix: MEMO_PREFIX }, signal)) {
+  for await (const rows of context.pages({ namePrefix: MEMO_PREFIX }, signal)) {
     if (names.size >= ROWS_MAX) break
     for (const { name } of rows) if (name.startsWith(MEMO_PREFIX)) names.add(name.slice(MEMO_PREFIX.length))
   }
   return [...names]
 }
 
-function listingOf(host: DatabaseHost, row: NamedRow): ElectionListing & { readonly waiting: string[] } {
+function listingOf(
+  context: DatabaseContext,
+  row: NamedRow,
+): ElectionListing & { readonly waiting: string[] } {
   const { name, token, exclusivity = 'time' } = row
-  const expiresInMs = Math.ceil(host.aliveForMs(row))
+  const expiresInMs = Math.ceil(context.aliveForMs(row))
   if (expiresInMs === 0)
     return { name, exclusivity, leader: null, heldMs: null, expiresInMs: null, waiting: [] }
   // The token is the time of the win.
-  const heldMs = Math.max(0, Math.round((host.history.serverClock.earliestUs() - Number(token)) / 1000))
+  const heldMs = Math.max(0, Math.round((context.history.serverClock.earliestUs() - Number(token)) / 1000))
   return { name, exclusivity, leader: leaderIn(row), heldMs, expiresInMs, waiting: [] }
 }

@@ -3,7 +3,7 @@ import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { withBothNames } from '../../contract/clock-option.ts'
 import { LockWait } from './lock-wait.ts'
-import { Notices } from './notices.ts'
+import { Notifier } from './notifier.ts'
 
 const leader = { election: 'job', session: 's', token: 1n }
 
@@ -12,7 +12,7 @@ function setUp() {
   const env = { clock: withBothNames(clock), random: seededRandom(1), report: () => undefined }
   const options = {
     env,
-    notices: new Notices(env.clock),
+    notices: new Notifier(env.clock),
     suspect: () => undefined,
     leaseMs: 1000,
     connectMs: 1000,

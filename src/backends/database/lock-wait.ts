@@ -70,7 +70,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   }
 
   async #wait(leader: WatchedLeader, elections: ReadonlySet<string>): Promise<void> {
-    const { env, notices, connectMs, open, wait } = this.#options
+    const { env, notices: notifier, connectMs, open, wait } = this.#options
     const link = new Link({ clock: env.clock, connectMs, open })
     this.#links.add(link)
     const limits = { timeoutMs: (LOCK_WAIT_S + ANSWER_S) * 1000 }
@@ -88,7 +88,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
     }
     this.#elections.delete(leader.session)
     const changed = [...elections].map((election) => `- ${leader.session} ${election}`)
-    for (const notice of freed.length > 0 ? freed : changed) notices.received(notice)
+    for (const notification of freed.length > 0 ? freed : changed) notifier.received(notification)
     await link.close()
     this.#links.delete(link)
   }

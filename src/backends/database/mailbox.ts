@@ -7,7 +7,7 @@ import type { SessionEvents } from '../../runtime/session/store-driver.ts'
 import { isTransient } from '../../waiting/back-off.ts'
 import { pause } from '../../waiting/pause.ts'
 import type { NamedRow } from './election-table.ts'
-import { POLL_MAX_MS, type DatabaseHost } from './host.ts'
+import { POLL_MAX_MS, type DatabaseContext } from './context.ts'
 import { mailboxName } from './row-names.ts'
 
 type Answer = 'told' | 'no-such-candidate'
@@ -26,31 +26,31 @@ const VALID_MS = 2 * POLL_MAX_MS
 
 /** Repeats the request until the leader answers. @throws CANCELLED, and refusals of the database */
 export async function askLeader(
-  host: DatabaseHost,
+  context: DatabaseContext,
   request: OperatorRequest,
   { signal }: Cancellable,
 ): Promise<Answer> {
   const { election, token, to } = request
-  const letter: Letter = { id: host.env.random.id(), election, token: String(token), to }
+  const letter: Letter = { id: context.env.random.id(), election, token: String(token), to }
   let name: string | undefined
   let stamp: bigint | undefined
   let answeredId: string | undefined
   const attempt = async (): Promise<Answer | undefined> => {
     if (name === undefined) {
-      const row = await host.read(election, signal)
+      const row = await context.read(election, signal)
       if (row.token !== token || row.session === null) return undefined
       name = mailboxName(row.session)
     }
-    const found = letterIn(host, await host.read(name, signal))
+    const found = letterIn(context, await context.read(name, signal))
     if (found?.id === letter.id) return found.answer
     // Another operator's request is in the mailbox. Once it is answered, its sender gets one more poll to read the
     // answer.
     const isTaken = found !== undefined && found.id !== answeredId
     answeredId = found?.answer === undefined ? undefined : found.id
     if (isTaken) return undefined
-    stamp = host.stamp()
+    stamp = context.stamp()
     const row = { name, token: stamp, session: null, holder: null, metadata: JSON.stringify(letter) }
-    await host.puts.add(row, signal)
+    await context.puts.add(row, signal)
     return undefined
   }
   try {
@@ -59,41 +59,41 @@ export async function askLeader(
         if (!isTransient(error)) throw error
       })
       if (answer !== undefined) return answer
-      await pause(host.env.clock, POLL_MS, signal)
+      await pause(context.env.clock, POLL_MS, signal)
     }
   } finally {
     if (name !== undefined && stamp !== undefined)
-      await host.removals.add({ name, token: stamp }).catch(() => undefined)
+      await context.removals.add({ name, token: stamp }).catch(() => undefined)
   }
 }
 
 /** The leader's side of the mailbox. */
 export class Mailbox {
   readonly name: string
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #deliver: SessionEvents['handoverRequested']
   #last: { readonly id: string; readonly answer: Promise<Answer | undefined> } | undefined
 
-  constructor(host: DatabaseHost, session: string, deliver: SessionEvents['handoverRequested']) {
+  constructor(context: DatabaseContext, session: string, deliver: SessionEvents['handoverRequested']) {
     this.name = mailboxName(session)
-    this.#host = host
+    this.#context = context
     this.#deliver = deliver
   }
 
   /** Delivers a request once, however often it is read. */
   async open(row: NamedRow): Promise<void> {
-    const letter = letterIn(this.#host, row)
+    const letter = letterIn(this.#context, row)
     if (letter === undefined || letter.answer !== undefined) return
     const { id, election, token, to } = letter
     if (this.#last?.id !== id)
       this.#last = { id, answer: this.#deliver({ election, to, token: BigInt(token) }) }
     const answer = await this.#last.answer
     if (answer === undefined) this.#last = undefined
-    else await this.#host.puts.add({ ...row, metadata: JSON.stringify({ ...letter, answer }) })
+    else await this.#context.puts.add({ ...row, metadata: JSON.stringify({ ...letter, answer }) })
   }
 }
 
-function letterIn({ history }: DatabaseHost, { token, metadata }: NamedRow): Letter | undefined {
-  const ageMs = Math.abs(history.serverClock.earliestUs() - Number(token)) / 1000
+function letterIn({ history: dataLoss }: DatabaseContext, { token, metadata }: NamedRow): Letter | undefined {
+  const ageMs = Math.abs(dataLoss.serverClock.earliestUs() - Number(token)) / 1000
   return metadata === null || ageMs > VALID_MS ? undefined : (JSON.parse(metadata) as Letter)
 }

@@ -20,8 +20,8 @@ async function inRole(role: Role, kind: ServerKind = {}, leaseMs = LEASE_MS) {
   const leadership = role === 'a leader' ? await lead(a) : undefined
   await clock.advanceAsync(20)
   syncs.length = 0
-  const lifeMs = (): number => (server.sessions.get('a')!.expiresAtUs - server.nowUs) / 1000
-  return { ...stage, a, syncs, share, leadership: leadership!, lifeMs }
+  const ttlMs = (): number => (server.sessions.get('a')!.expiresAtUs - server.nowUs) / 1000
+  return { ...stage, a, syncs, share, leadership: leadership!, lifeMs: ttlMs }
 }
 
 const renewalsIn = (syncs: readonly SyncRequest[]) => syncs.flatMap(({ renewal }) => renewal ?? [])
@@ -45,8 +45,8 @@ describe('in three leases', () => {
     const renewals = renewalsIn(syncs)
     expect(syncs.length).toSatisfy((count: number) => Math.abs(count - all) <= 1)
     expect(renewals.length).toSatisfy((count: number) => Math.abs(count - renewing) <= 1)
-    const lifeMs = role === 'a leader' ? leaseMs : 3 * leaseMs
-    expect(new Set(renewals.map(({ forMs }) => forMs))).toEqual(new Set([lifeMs]))
+    const ttlMs = role === 'a leader' ? leaseMs : 3 * leaseMs
+    expect(new Set(renewals.map(({ forMs }) => forMs))).toEqual(new Set([ttlMs]))
     if (role === 'a leader') expect(syncs.filter(({ isStandby }) => isStandby)).toEqual([])
   })
 })
@@ -90,11 +90,11 @@ describe('a read', () => {
 
 describe('a renewal', () => {
   it('is repeated if an unanswered one has changed the expiry, so the row outlasts the leadership', async () => {
-    const { clock, within, a, leadership, lifeMs } = await inRole('a leader')
+    const { clock, within, a, leadership, lifeMs: ttlMs } = await inRole('a leader')
     await within(LEASE_MS, a.next('sync', { losesReply: true, replyMs: 150 }))
     await clock.advanceAsync(250)
     expect(leadership.remainingMs()).toBeGreaterThan(0.9 * LEASE_MS)
-    expect(leadership.remainingMs()).toBeLessThan(lifeMs())
+    expect(leadership.remainingMs()).toBeLessThan(ttlMs())
   })
 
   it('that the store keeps refusing fails after three attempts, and the leadership expires', async () => {
@@ -164,12 +164,12 @@ describe('a renewal', () => {
 
 describe('a session', () => {
   it.each([1, 2])('notices a restore of an expiry that it replaced after %i leases', async (leases) => {
-    const { clock, server, start, lead, a, lifeMs } = await inRole('an idle process')
+    const { clock, server, start, lead, a, lifeMs: ttlMs } = await inRole('an idle process')
     const b = start('b')
     await lead(b, 'other')
     const backupMs = clock.trueMs()
     // The renewal arrives 1 ms later. A bid right after it would write an expiry that is no later than the old one.
-    await a.clock.stallAsync(lifeMs() - (3 - leases) * LEASE_MS - 1)
+    await a.clock.stallAsync(ttlMs() - (3 - leases) * LEASE_MS - 1)
     await clock.advanceAsync(0.9 * LEASE_MS)
     const forgotten = await lead(b)
     b.cut()

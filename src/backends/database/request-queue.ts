@@ -17,7 +17,7 @@ export interface RequestOptions {
 }
 
 /** @throws TIMEOUT if no answer arrives in time, so that callers treat it as an outage and retry */
-export async function askWithin<T>(
+export async function withTimeout<T>(
   clock: Clock,
   limits: RequestLimits,
   request: (signal: AbortSignal) => Promise<T>,
@@ -66,7 +66,7 @@ export class RequestQueue {
       throw cancelled(signal)
     }
     const limits = { timeoutMs: this.#timeoutMs, signal: this.#closed }
-    const answer = askWithin(this.#clock, limits, (limit) => request({ signal: limit }))
+    const answer = withTimeout(this.#clock, limits, (limit) => request({ signal: limit }))
     const { others } = this.#waiting
     const earlier = others.length
     answer.then(

@@ -9,7 +9,7 @@ export const MEMO_PREFIX = '\u0001'
 export const memoName = (election: string): string => MEMO_PREFIX + election
 
 /** Records when the store may last have lost writes, and which server has held it since. */
-export const HISTORY_NOTE = '\u0003history'
+export const DATA_LOSS_MARKER = '\u0003history'
 
 /** The highest token of all deleted rows. */
 export const TOKEN_FLOOR = '\u0003floor'

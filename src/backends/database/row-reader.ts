@@ -1,6 +1,6 @@
 import type { NamedRow } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
-import type { Notice, Reader } from './notices.ts'
+import type { DatabaseContext } from './context.ts'
+import type { Notification, Reader } from './notifier.ts'
 
 /**
  * After this many skipped reads, an election is read even though its leader is alive, because its row may have been
@@ -15,8 +15,8 @@ const MARGIN_MS = 1
  * lease. That read shows whether the leader is alive, and notices cover everything else.
  */
 export class RowReader {
-  readonly #host: DatabaseHost
-  readonly #notices: Reader
+  readonly #context: DatabaseContext
+  readonly #notifications: Reader
   readonly #fetch: () => Promise<NamedRow>
   /** The last row, if nothing has been announced since. */
   #unchanged: NamedRow | undefined
@@ -28,19 +28,19 @@ export class RowReader {
   #version = 0
 
   /** It closes when `signal` aborts. */
-  constructor(host: DatabaseHost, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
-    this.#host = host
-    this.#notices = host.notices.reader(name, signal)
+  constructor(context: DatabaseContext, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
+    this.#context = context
+    this.#notifications = context.notices.reader(name, signal)
     this.#fetch = fetch
   }
 
   async read(): Promise<NamedRow> {
-    const { probes, leases, notices, history } = this.#host
+    const { probes, leases, notices: notifier, history: dataLoss } = this.#context
     const last = this.#unchanged
     this.#unchanged = undefined
-    if (!last?.lease || !notices.arrive || this.#version !== history.version || ++this.#skips > SKIPS_MAX) {
+    if (!last?.lease || !notifier.arrive || this.#version !== dataLoss.version || ++this.#skips > SKIPS_MAX) {
       this.#skips = 0
-      this.#version = history.version
+      this.#version = dataLoss.version
       return this.#fetch()
     }
     const { id, expiresAtUs } = last.lease
@@ -54,18 +54,18 @@ export class RowReader {
   }
 
   /** Waits for a notice, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed read. */
-  async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notice | undefined> {
-    const { notices, timing, pollMs } = this.#host
-    if (row === undefined) await this.#notices.rest()
-    const watchedMs = row?.watchedForMs ?? (row !== undefined && notices.arrive ? Infinity : pollMs)
-    const notice = await this.#notices.next(
+  async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notification | undefined> {
+    const { notices: notifier, timing, pollMs } = this.#context
+    if (row === undefined) await this.#notifications.rest()
+    const watchedMs = row?.watchedForMs ?? (row !== undefined && notifier.arrive ? Infinity : pollMs)
+    const notification = await this.#notifications.next(
       Math.min(withinMs + MARGIN_MS, watchedMs, timing.leaseMs + MARGIN_MS),
     )
-    this.#unchanged = notice === undefined ? row : undefined
-    return notice
+    this.#unchanged = notification === undefined ? row : undefined
+    return notification
   }
 
   close(): void {
-    this.#notices.close()
+    this.#notifications.close()
   }
 }

@@ -7,7 +7,7 @@ import { pause } from '../../waiting/pause.ts'
 import { Batch } from './batch.ts'
 import { Campaign, type CampaignSession } from './campaign.ts'
 import type { Bid, Call, EndingSession, NamedRow, Release } from './election-table.ts'
-import { POLL_MAX_MS, type DatabaseHost } from './host.ts'
+import { POLL_MAX_MS, type DatabaseContext } from './context.ts'
 import type { JoinedSession } from './join.ts'
 import { STANDBY_LEASES } from './leases.ts'
 import { Leftovers } from './leftovers.ts'
@@ -15,7 +15,7 @@ import { Mailbox } from './mailbox.ts'
 import type { Snapshot } from './snapshot.ts'
 import { isWaiting } from './standbys.ts'
 import type { Sweeper } from './sweeper.ts'
-import { Witness } from './witness.ts'
+import { SessionCanary } from './session-canary.ts'
 
 /** A session learns of its own release first, so without this pause it would keep winning the election back. */
 const YIELD_MS = 100
@@ -48,10 +48,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly grantedMs: number
   readonly holding = new Set<Campaign>()
   readonly releaseAtExit?: () => void
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #sweeper: Sweeper
   readonly #closed: () => void
-  readonly #witness: Witness
+  readonly #canary: SessionCanary
   readonly #leftovers: Leftovers
   readonly #mailbox: Mailbox
   readonly #exchanges: Batch<Exchange, Snapshot>
@@ -67,33 +67,33 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #beat: Timer | undefined
   #isOver = false
 
-  constructor(host: DatabaseHost, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
-    const { table, queue, notices } = host
+  constructor(context: DatabaseContext, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
+    const { table, queue, notices: notifier } = context
     this.id = joined.id
     this.candidateId = joined.candidateId
     this.scope = joined.view.scope
     this.leaseMs = this.grantedMs = joined.leaseMs
-    this.#host = host
+    this.#context = context
     this.#sweeper = sweeper
     this.#closed = closed
-    this.#check = { version: host.history.version, done: Promise.resolve() }
-    this.#witness = new Witness(host, joined, () => {
+    this.#check = { version: context.history.version, done: Promise.resolve() }
+    this.#canary = new SessionCanary(context, joined, () => {
       this.#stop()
       on.ended()
     })
-    this.#leftovers = new Leftovers(host, this, (election) => this.#campaigns.has(election))
+    this.#leftovers = new Leftovers(context, this, (election) => this.#campaigns.has(election))
     this.#exchanges = new Batch(queue, (exchanges, call) => this.#send(exchanges, call))
     this.#releases = new Batch(
       queue,
       async (releases, call) => new Set(await table.free(this.id, releases, call)),
     )
-    this.#mailbox = new Mailbox(host, this.id, (request) => {
+    this.#mailbox = new Mailbox(context, this.id, (request) => {
       const campaign = this.#campaigns.get(request.election)
       if (campaign !== undefined) this.#askedToResign.add(campaign)
       return on.handoverRequested(request)
     })
     // A new connection wakes all listeners, too. The server may have crashed before a release reached its disk.
-    this.#unlisten = notices.listen(this.#mailbox.name, () => {
+    this.#unlisten = notifier.listen(this.#mailbox.name, () => {
       this.leftBehind()
       if (this.holding.size > 0) this.#renew([], {}).catch(() => undefined)
     })
@@ -102,8 +102,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   async acquire(claim: Claim): Promise<bigint> {
-    const { clock } = this.#host.env
-    const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#host, this, claim)
+    const { clock } = this.#context.env
+    const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#context, this, claim)
     this.#campaigns.set(claim.election, campaign)
     if (claim.isUrgent === true) this.#yields.delete(claim.election)
     const { atMs = -Infinity, forPollsMs = 0 } = this.#yields.get(claim.election) ?? {}
@@ -121,7 +121,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     if (campaign === undefined) return 'released'
     const { ledMs } = campaign
     const isReleased = await campaign.release(o.successor ?? null)
-    const nowMs = this.#host.env.clock.monotonicMs()
+    const nowMs = this.#context.env.clock.monotonicMs()
     if (ledMs !== undefined)
       this.#yields.set(claim.election, { atMs: nowMs, forPollsMs: this.#headStartMs(campaign, ledMs) })
     this.#campaigns.delete(claim.election)
@@ -135,12 +135,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   async isWaiting({ election }: Claim, candidateId: string, o: Cancellable): Promise<boolean> {
-    return candidateId !== this.candidateId && isWaiting(this.#host, { election, candidateId }, o)
+    return candidateId !== this.candidateId && isWaiting(this.#context, { election, candidateId }, o)
   }
 
   async renew(o: Cancellable): Promise<number> {
     // A bid renews the session, so the lease of a later win is covered even if nothing is sent now.
-    if (this.holding.size > 0 || this.#witness.usedShare >= RENEW_ALONE) {
+    if (this.holding.size > 0 || this.#canary.usedShare >= RENEW_ALONE) {
       const due = this.#nextToCheck()
       const renewing = this.#renew(
         due.map(({ claim }) => claim.election),
@@ -148,7 +148,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
       )
       const read = async (name: string): Promise<NamedRow> => (await renewing).row(name)
       await Promise.all([renewing, ...due.map((campaign) => campaign.check(read))])
-      await this.#checkAfterDoubt()
+      await this.#checkAfterDataLoss()
     }
     this.#tidy()
     return this.grantedMs
@@ -159,12 +159,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   async close(): Promise<void> {
-    const { sessionQueue, table } = this.#host
+    const { sessionQueue, table } = this.#context
     this.#stop()
     await sessionQueue.run((call) => table.leave(this.#ending(), call))
     this.#closed()
     // Sweep here too, because a short-lived process never gets as far as a renewal.
-    await this.#sweeper.sweepIfDue(this.#host, 1)
+    await this.#sweeper.sweepIfDue(this.#context, 1)
   }
 
   async exchange(name: string, bid: Bid | undefined, signal: AbortSignal): Promise<NamedRow> {
@@ -179,7 +179,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#leftovers.suspect()
   }
 
-  get #lifeMs(): number {
+  get #ttlMs(): number {
     return this.leaseMs * (this.holding.size > 0 ? 1 : STANDBY_LEASES)
   }
 
@@ -188,14 +188,14 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * it has led, and not at all for a job.
    */
   #headStartMs(campaign: Campaign, ledMs: number): number {
-    const { notices, pollMs } = this.#host
-    if (notices.arrive) return 0
+    const { notices: notifier, pollMs } = this.#context
+    if (notifier.arrive) return 0
     if (this.#askedToResign.has(campaign)) return pollMs
     return campaign.claim.takesTurns === false ? 0 : Math.min(pollMs, ledMs - YIELD_MS)
   }
 
   async #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
-    const { table, sessionQueue } = this.#host
+    const { table, sessionQueue } = this.#context
     const names = exchanges.map(({ name }) => name)
     const bids = exchanges.flatMap(({ bid }) => bid ?? [])
     if (table.bid === undefined) return this.#sync(names, bids, call)
@@ -207,17 +207,17 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const isStandby = this.holding.size === 0
     // A read may find the win of an earlier bid. It counts only together with a renewal.
     const mayWin = bids.length > 0 || names.some((name) => this.holding.has(this.#campaigns.get(name)!))
-    const isDue = mayWin || this.#witness.usedShare >= (isStandby ? RENEW_WITH_READ : 1)
-    return this.#witness.sync({ names, bids, isStandby, forMs: isDue ? this.#lifeMs : undefined }, call)
+    const isDue = mayWin || this.#canary.usedShare >= (isStandby ? RENEW_WITH_READ : 1)
+    return this.#canary.sync({ names, bids, isStandby, forMs: isDue ? this.#ttlMs : undefined }, call)
   }
 
   async #renew(elections: readonly string[], { signal }: Cancellable): Promise<Snapshot> {
     const names = [this.#mailbox.name, ...elections]
     const send = (call: Call): Promise<Snapshot> =>
-      this.#witness.sync({ names, bids: [], forMs: this.#lifeMs }, call)
+      this.#canary.sync({ names, bids: [], forMs: this.#ttlMs }, call)
     this.#beat?.cancel()
-    const sentAtMs = this.#host.env.clock.monotonicMs()
-    const snapshot = await this.#host.sessionQueue
+    const sentAtMs = this.#context.env.clock.monotonicMs()
+    const snapshot = await this.#context.sessionQueue
       .run(send, { signal, isRenewal: true })
       .finally(() => this.#scheduleBeat(sentAtMs))
     // A failure can be ignored, because the operator repeats an unanswered request.
@@ -228,11 +228,11 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   /**
    * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notices arrive.
    */
-  #scheduleBeat(fromMs = this.#host.env.clock.monotonicMs()): void {
-    const { env, notices } = this.#host
-    const { beatMs } = this.#witness
+  #scheduleBeat(fromMs = this.#context.env.clock.monotonicMs()): void {
+    const { env, notices: notifier } = this.#context
+    const { beatMs } = this.#canary
     this.#beat?.cancel()
-    if (this.#isOver || (beatMs === Infinity && notices.arrive)) return
+    if (this.#isOver || (beatMs === Infinity && notifier.arrive)) return
     const delayMs = fromMs + Math.min(beatMs, POLL_MAX_MS) - env.clock.monotonicMs()
     this.#beat = env.clock.setTimer(Math.max(0, delayMs), () => {
       if (beatMs === Infinity && this.holding.size === 0) this.#scheduleBeat()
@@ -254,8 +254,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * The store may have lost a win but kept the session, so after a doubt a renewal counts only once every row has been
    * reread.
    */
-  async #checkAfterDoubt(): Promise<void> {
-    const { version } = this.#host.history
+  async #checkAfterDataLoss(): Promise<void> {
+    const { version } = this.#context.history
     if (this.#check?.version !== version)
       this.#check = { version, done: Promise.all([...this.holding].map((campaign) => campaign.check())) }
     await this.#check.done.catch((error: unknown) => {
@@ -265,7 +265,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   #prove(): Promise<void> {
-    const { queue, table } = this.#host
+    const { queue, table } = this.#context
     this.#proof ??= queue
       .run(async (call) => table.prove?.(this.id, call))
       .finally(() => (this.#proof = undefined))
@@ -273,11 +273,11 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   #tidy(): void {
-    const nowMs = this.#host.env.clock.monotonicMs()
+    const nowMs = this.#context.env.clock.monotonicMs()
     for (const [election, { atMs }] of this.#yields)
       if (atMs + YIELD_MS + POLL_MAX_MS <= nowMs) this.#yields.delete(election)
     void this.#leftovers.freeIfDue()
-    void this.#sweeper.sweepIfDue(this.#host)
+    void this.#sweeper.sweepIfDue(this.#context)
   }
 
   #ending(
@@ -288,7 +288,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
 
   #stop(): void {
     this.#isOver = true
-    this.#witness.close()
+    this.#canary.close()
     this.#beat?.cancel()
     this.#unlisten()
     for (const campaign of this.#campaigns.values()) campaign.close()

@@ -38,7 +38,7 @@ export const codeOf = (error: unknown): string =>
 /** `schema` holds the statements that create the tables and grant access to them, which some messages show. */
 export function sqlFailure(
   error: unknown,
-  { name, codes, hints, demandsTls, loginNote = '', otherRights = '' }: SqlServer,
+  { name, codes, hints, demandsTls, loginNote: loginHint = '', otherRights = '' }: SqlServer,
   schema: readonly string[],
 ): unknown {
   if (error instanceof MandateError || !isError(error)) return error
@@ -63,8 +63,8 @@ export function sqlFailure(
       const message = `${name} rejects the credentials: ${hidden}. If *** is the password, write user:password@ with a plain colon`
       return new MandateError('UNAUTHORIZED', message, { reason: hidden })
     }
-    const note = reason === messageOf(error) ? loginNote : ''
-    return failure('UNAUTHORIZED', `${name} rejects the credentials: ${reason}${note}`, { reason })
+    const hint = reason === messageOf(error) ? loginHint : ''
+    return failure('UNAUTHORIZED', `${name} rejects the credentials: ${reason}${hint}`, { reason })
   }
   // `pg` gives this error no code.
   if (/^SASL: .*password must be/.test(reason))

@@ -58,7 +58,7 @@ export class SqlRequests {
   async ask(
     text: string,
     values: readonly unknown[],
-    { signal, vital, prepare = false }: SqlCall,
+    { signal, vital: requiredFor, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
     const { link, server, remedy, suspect } = this.#options
     const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
@@ -66,7 +66,7 @@ export class SqlRequests {
         const rows = await (prepare && open.queryPrepared
           ? open.queryPrepared(text, values)
           : open.query(text, values))
-        if (vital !== undefined) this.#failingSinceMs.delete(vital)
+        if (requiredFor !== undefined) this.#failingSinceMs.delete(requiredFor)
         return rows
       } catch (error) {
         if (server.codes.rights.test(codeOf(error)))
@@ -74,7 +74,8 @@ export class SqlRequests {
         // A new connection to the same address may reach the new primary.
         const isReadOnly = server.codes.readOnly.test(codeOf(error))
         if (isReadOnly) suspect()
-        if (this.#hasFailedForALease(vital) || isReadOnly || server.spoilt?.test(codeOf(error))) abandon()
+        if (this.#hasFailedForALease(requiredFor) || isReadOnly || server.spoilt?.test(codeOf(error)))
+          abandon()
         throw error
       }
     }
@@ -117,12 +118,12 @@ export class SqlRequests {
    * Records a failure, and returns true at most once per lease. A connection keeps the privileges, limits and settings
    * from its login, so only a new connection reveals that an operator has corrected them.
    */
-  #hasFailedForALease(vital: string | undefined): boolean {
+  #hasFailedForALease(requiredFor: string | undefined): boolean {
     // Other statements may fail while the process leads. A new connection would then cost the leader its locks.
-    if (vital === undefined) return false
+    if (requiredFor === undefined) return false
     const nowMs = this.#options.env.clock.monotonicMs()
-    const sinceMs = this.#failingSinceMs.get(vital) ?? nowMs
-    this.#failingSinceMs.set(vital, sinceMs)
+    const sinceMs = this.#failingSinceMs.get(requiredFor) ?? nowMs
+    this.#failingSinceMs.set(requiredFor, sinceMs)
     if (nowMs - sinceMs < this.#options.leaseMs) return false
     this.#failingSinceMs.clear()
     return true

@@ -1,51 +1,51 @@
 /** A waiting candidate keeps a row under its session, so that operators can see it and leaders can hand over to it. */
 import type { Cancellable } from '../../contract/backend.ts'
 import type { RowContent, SessionIdentity } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import { standbyName, standbyPrefix } from './row-names.ts'
 
 export async function isWaiting(
-  host: DatabaseHost,
+  context: DatabaseContext,
   { election, candidateId }: { readonly election: string; readonly candidateId: string },
   { signal }: Cancellable,
 ): Promise<boolean> {
-  return host.aliveForMs(await host.read(standbyName(election, candidateId), signal)) > 0
+  return context.aliveForMs(await context.read(standbyName(election, candidateId), signal)) > 0
 }
 
 /** Whether another session waits for this election. It reads one page, which may miss a standby in a large Redis. */
 export async function hasStandby(
-  host: DatabaseHost,
+  context: DatabaseContext,
   { election, signal }: Cancellable & { readonly election: string },
   { id }: SessionIdentity,
 ): Promise<boolean> {
   const namePrefix = standbyPrefix(election)
-  const { rows } = await host.page({ namePrefix }, signal)
+  const { rows } = await context.page({ namePrefix }, signal)
   return rows.some(({ name, lease }) => name.startsWith(namePrefix) && lease !== null && lease.id !== id)
 }
 
 export class StandbyRow {
-  readonly #host: DatabaseHost
+  readonly #context: DatabaseContext
   readonly #row: RowContent
   #writing = Promise.resolve()
   /** The `History.version` at which the row was written. */
   #version: number | undefined
 
-  constructor(host: DatabaseHost, { id, candidateId }: SessionIdentity, election: string) {
-    this.#host = host
+  constructor(context: DatabaseContext, { id, candidateId }: SessionIdentity, election: string) {
+    this.#context = context
     const name = standbyName(election, candidateId)
-    this.#row = { name, token: host.stamp(), session: id, holder: candidateId, metadata: election }
+    this.#row = { name, token: context.stamp(), session: id, holder: candidateId, metadata: election }
   }
 
   /** Writes the row, unless the store is known to have it. Never rejects, because no election depends on it. */
   write(): Promise<void> {
-    const { history, puts } = this.#host
-    if (this.#version === history.version) return this.#writing
-    this.#version = history.version
+    const { history: dataLoss, puts } = this.#context
+    if (this.#version === dataLoss.version) return this.#writing
+    this.#version = dataLoss.version
     return (this.#writing = puts.add(this.#row).catch(() => (this.#version = undefined)))
   }
 
   async remove(): Promise<void> {
     await this.#writing
-    await this.#host.removals.add(this.#row)
+    await this.#context.removals.add(this.#row)
   }
 }

@@ -1,5 +1,5 @@
 import type { HeldSession, NamedRow } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import { STANDBY_LEASES } from './leases.ts'
 import { isElection, isPermanent, TOKEN_FLOOR } from './row-names.ts'
 
@@ -28,9 +28,9 @@ export class Sweeper {
   }
 
   /** Begins a turn or continues the current one. Never rejects, because the next turn does the rest. */
-  async sweepIfDue(host: DatabaseHost, pages = PAGES_MAX): Promise<void> {
-    const { leaseMs } = host.timing
-    const nowMs = host.env.clock.monotonicMs()
+  async sweepIfDue(context: DatabaseContext, pages = PAGES_MAX): Promise<void> {
+    const { leaseMs } = context.timing
+    const nowMs = context.env.clock.monotonicMs()
     const isBusy =
       this.#isWatching ||
       this.#cursor !== undefined ||
@@ -41,28 +41,28 @@ export class Sweeper {
     if (allowed === 0) return
     this.#pagesLeft = 0
     try {
-      if (isDue) await this.#sweepSessions(host)
-      await this.#sweepElections(host, Math.min(pages, allowed))
+      if (isDue) await this.#sweepSessions(context)
+      await this.#sweepElections(context, Math.min(pages, allowed))
     } catch {
       return
     }
     if (this.#cursor !== undefined && turn === this.#sweptAtMs) this.#pagesLeft = Math.max(0, allowed - pages)
   }
 
-  async #sweepSessions(host: DatabaseHost): Promise<void> {
-    const expired = await host.queue.run((call) => host.table.purge(keptSinceUs(host), call))
-    this.#isWatching = !(await evictAll(host, expired ?? []))
+  async #sweepSessions(context: DatabaseContext): Promise<void> {
+    const expired = await context.queue.run((call) => context.table.purge(keptSinceUs(context), call))
+    this.#isWatching = !(await evictAll(context, expired ?? []))
   }
 
-  async #sweepElections(host: DatabaseHost, pages: number): Promise<void> {
+  async #sweepElections(context: DatabaseContext, pages: number): Promise<void> {
     for (let page = 0; page < pages; page++) {
       // A token is the time of the last win or release.
-      const vacantBelow = BigInt(Math.floor(keptSinceUs(host)))
-      const { rows, next } = await host.page({ vacantBelow, cursor: this.#cursor })
+      const vacantBelow = BigInt(Math.floor(keptSinceUs(context)))
+      const { rows, next } = await context.page({ vacantBelow, cursor: this.#cursor })
       const idle = rows.filter(
         ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
       )
-      await retire(host, idle)
+      await retire(context, idle)
       this.#cursor = next
       if (next === undefined) return
     }
@@ -70,16 +70,16 @@ export class Sweeper {
 }
 
 /** Rows from before this time of the server's clock may be deleted. */
-function keptSinceUs({ history, timing }: DatabaseHost): number {
+function keptSinceUs({ history: dataLoss, timing }: DatabaseContext): number {
   const keptMs = KEPT_LEASES * timing.leaseMs
-  return history.serverClock.earliestUs(keptMs) - keptMs * 1000
+  return dataLoss.serverClock.earliestUs(keptMs) - keptMs * 1000
 }
 
 /** False if some of the sessions may still be alive. */
-async function evictAll(host: DatabaseHost, sessions: readonly HeldSession[]): Promise<boolean> {
-  for (const { lease } of sessions) host.leases.saw(lease)
-  const dead = sessions.filter(({ lease }) => host.leases.leftMs(lease, STANDBY_LEASES) <= 0)
-  for (const session of dead) await host.evict(session)
+async function evictAll(context: DatabaseContext, sessions: readonly HeldSession[]): Promise<boolean> {
+  for (const { lease } of sessions) context.leases.saw(lease)
+  const dead = sessions.filter(({ lease }) => context.leases.leftMs(lease, STANDBY_LEASES) <= 0)
+  for (const session of dead) await context.evict(session)
   return dead.length === sessions.length
 }
 
@@ -87,23 +87,23 @@ async function evictAll(host: DatabaseHost, sessions: readonly HeldSession[]): P
  * Deletes the rows that were released. If an election's session has merely ended, its token is still the time of the
  * win, although it may have been held until a moment ago. Such a row is released now, and deleted ten leases later.
  */
-async function retire(host: DatabaseHost, idle: readonly NamedRow[]): Promise<void> {
+async function retire(context: DatabaseContext, idle: readonly NamedRow[]): Promise<void> {
   const isUnreleased = ({ name, metadata }: NamedRow): boolean => isElection(name) && metadata !== null
   const releases = idle.filter(isUnreleased).map(({ name, token }) => ({ name, token, successor: null }))
-  if (releases.length > 0) await host.queue.run((call) => host.table.free('-', releases, call))
+  if (releases.length > 0) await context.queue.run((call) => context.table.free('-', releases, call))
   const released = idle.filter((row) => !isUnreleased(row))
-  if (released.length > 0 && (await raiseFloor(host, released)))
-    await Promise.all(released.map((row) => host.removals.add(row)))
+  if (released.length > 0 && (await raiseFloor(context, released)))
+    await Promise.all(released.map((row) => context.removals.add(row)))
 }
 
 /**
  * Keeps later tokens above those of `rows`, even if the server's clock is set back. Resolves with false if a rival
  * interfered.
  */
-async function raiseFloor(host: DatabaseHost, rows: readonly NamedRow[]): Promise<boolean> {
+async function raiseFloor(context: DatabaseContext, rows: readonly NamedRow[]): Promise<boolean> {
   const highest = rows.reduce((most, { token }) => (token > most ? token : most), 0n)
-  const { metadata: from } = await host.read(TOKEN_FLOOR)
+  const { metadata: from } = await context.read(TOKEN_FLOOR)
   if (BigInt(from ?? 0) >= highest) return true
-  await host.swaps.add({ name: TOKEN_FLOOR, from, to: String(highest) })
-  return BigInt((await host.read(TOKEN_FLOOR)).metadata ?? 0) >= highest
+  await context.swaps.add({ name: TOKEN_FLOOR, from, to: String(highest) })
+  return BigInt((await context.read(TOKEN_FLOOR)).metadata ?? 0) >= highest
 }

@@ -1,5 +1,5 @@
 import { MandateError, messageOf } from '../../errors.ts'
-import { invalidOption, NOT_SHOWN } from '../../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../../input/invalid-option.ts'
 import { inCurrentContext } from '../../waiting/async-context.ts'
 
 /** Returns the URL of a database. It is called for each new connection, so the password may be a short-lived token. */
@@ -32,5 +32,5 @@ export async function urlFrom(source: UrlSource): Promise<string> {
     throw new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
   }
   if (typeof url === 'string') return url
-  throw invalidOption('database', NOT_SHOWN, 'a function that returns the URL as a string')
+  throw invalidOption('database', REDACTED, 'a function that returns the URL as a string')
 }

@@ -18,7 +18,7 @@ import { isStray, strayKey } from './stray-key.ts'
  * With more keys than this ahead, a candidate watches only the nearest, or each change would wake every candidate.
  */
 const WATCHED_MAX = 16
-const LOOK_AGAIN_LEASES = 10
+const POLL_AFTER_LEASES = 10
 
 export interface CandidateKeyOptions extends KeyRangeOptions {
   readonly lease: bigint
@@ -38,7 +38,7 @@ export class CandidateKey {
   /** The key's latest known mod revision. */
   #changedAt = 0n
   #isUncertain = false
-  #isStrayTold = false
+  #hasReportedStray = false
   #queue: KeyRange | undefined
   #hasWaited = false
   #leads = false
@@ -70,7 +70,7 @@ export class CandidateKey {
         waiting()
         this.#hasWaited = true
       }
-      this.#tellOfStray(ahead)
+      this.#reportStray(ahead)
       const nearest = ahead.length > WATCHED_MAX ? ahead.at(-1) : undefined
       if (nearest !== undefined) {
         await this.#untilGone(nameOf(nearest))
@@ -87,10 +87,10 @@ export class CandidateKey {
   }
 
   /** Reports a key without a lease. It never expires, so the candidate may wait forever. */
-  #tellOfStray(ahead: readonly KeyValue[]): void {
+  #reportStray(ahead: readonly KeyValue[]): void {
     const stray = ahead.find(isStray)
-    if (stray === undefined || this.#isStrayTold) return
-    this.#isStrayTold = true
+    if (stray === undefined || this.#hasReportedStray) return
+    this.#hasReportedStray = true
     this.#options.strayKey(strayKey(this.#claim.election, stray))
   }
 
@@ -158,7 +158,7 @@ export class CandidateKey {
     // If the servers lose an event (etcd#18089), the candidate would wait forever. So it reads the queue again after a
     // while.
     const { cluster, timeoutMs } = this.#options
-    const limits = { clock: cluster.clock, ms: timeoutMs * LOOK_AGAIN_LEASES, signal: this.#claim.signal }
+    const limits = { clock: cluster.clock, ms: timeoutMs * POLL_AFTER_LEASES, signal: this.#claim.signal }
     return answerWithin(promise, undefined, limits)
   }
 

@@ -182,8 +182,8 @@ describe('a call that gets HTTP 404', () => {
 })
 
 describe('a call without a password', () => {
-  const refusals = (...said: readonly string[]) => {
-    const left = [...said]
+  const refusals = (...output: readonly string[]) => {
+    const left = [...output]
     return () => {
       const rawMessage = left.shift()
       return rawMessage === undefined

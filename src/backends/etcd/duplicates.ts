@@ -9,7 +9,7 @@ import { decodeValue } from './key-value.ts'
 import type { Queue } from './requests.ts'
 import type { KeyValue } from './rpc.generated.ts'
 
-const LOOK_MS = 200
+const POLL_MS = 200
 /** etcd expires a lease up to half a second late, and reports its remaining time in whole seconds. */
 const SLACK_MS = 2500
 
@@ -63,7 +63,7 @@ async function isAlive(cluster: EtcdCluster, other: KeyValue, signal: AbortSigna
         since = fresh
       }
       last = left
-      await cluster.pause(LOOK_MS, signal)
+      await cluster.pause(POLL_MS, signal)
     }
   } catch {
     return false

@@ -31,7 +31,7 @@ const UNIMPLEMENTED = 12
 export type Failure =
   | EtcdRefusal
   /**
-   * The connection failed, or no data arrived over it. `isStranger` is set if the server at the address is not etcd, for
+   * The connection failed, or no data arrived over it. `isMismatched` is set if the server at the address is not etcd, for
    * example a proxy without a route.
    */
   | { readonly is: 'broken'; readonly reason: string; readonly isStranger?: true }
@@ -93,10 +93,10 @@ export function unavailable(failures: ReadonlyMap<string, Failure>): MandateErro
 
 /** @throws PROTOCOL_ERROR if none of the `count` endpoints is an etcd server */
 export function checkAnyEtcd(failures: ReadonlyMap<string, Failure>, count: number): void {
-  const strangers = [...failures].flatMap(([target, failure]) =>
+  const notEtcd = [...failures].flatMap(([target, failure]) =>
     failure.is === 'broken' && failure.isStranger ? [`${target}: ${failure.reason}`] : [],
   )
-  if (strangers.length < count) return
-  const reason = `${strangers.join(', ')}; check the address, and use etcd 3.5.13 or newer`
+  if (notEtcd.length < count) return
+  const reason = `${notEtcd.join(', ')}; check the address, and use etcd 3.5.13 or newer`
   throw new MandateError('PROTOCOL_ERROR', reason, { reason })
 }

@@ -1,7 +1,7 @@
 import { namingKeys } from '../../clients/etcd/refusals.ts'
 import { MandateError } from '../../errors.ts'
 import type { ObserveEvents } from '../../contract/backend.ts'
-import { LeaderNews } from '../../runtime/leader-updates.ts'
+import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import { KeyRange, type KeyRangeOptions } from './key-range.ts'
 import { leaderIn } from './key-value.ts'
 import { isStray, strayKey } from './stray-key.ts'
@@ -15,16 +15,16 @@ export function observeQueue(
   key: string,
   on: ObserveEvents,
 ): { close(): void } {
-  const news = new LeaderNews(on)
+  const updates = new LeaderUpdates(on)
   return new KeyRange(
     options,
     { key, isPrefix: true },
     {
       changed: (keys) => {
         const [first] = keys.values()
-        if (first === undefined) news.vacant()
+        if (first === undefined) updates.vacant()
         else if (isStray(first))
-          news.unknown(
+          updates.unknown(
             new MandateError(
               'BACKEND_UNAVAILABLE',
               strayKey(options.election, first).message,
@@ -32,9 +32,9 @@ export function observeQueue(
               { kind: 'foreign-data' },
             ),
           )
-        else news.led(leaderIn(first, options.tokenBase))
+        else updates.led(leaderIn(first, options.tokenBase))
       },
-      unknown: (cause) => news.unknown(namingKeys(cause, key)),
+      unknown: (cause) => updates.unknown(namingKeys(cause, key)),
     },
   )
 }

@@ -71,14 +71,14 @@ interface Request {
 const target = (key: string) => ({ key, isPrefix: false, fromRevision: 5n })
 
 function listener() {
-  const told: string[] = []
+  const reported: string[] = []
   const on: WatchEvents = {
-    events: (events) => told.push(...events.map(({ is }) => is)),
-    missed: () => told.push('missed'),
-    refused: ({ code }) => told.push(code),
-    lostContact: () => told.push('lost contact'),
+    events: (events) => reported.push(...events.map(({ is }) => is)),
+    missed: () => reported.push('missed'),
+    refused: ({ code }) => reported.push(code),
+    lostContact: () => reported.push('lost contact'),
   }
-  return { told, on }
+  return { told: reported, on }
 }
 
 const deletion = { type: 1, kv: { modRevision: 7n } } as unknown as WatchResponse['events'][number]
@@ -115,29 +115,29 @@ it('does not request watches that were closed while they waited', async () => {
 
 it('tells the listener if a proxy answers its watch with HTTP 404', async () => {
   const { clock, server, hub } = stage()
-  const { told, on } = listener()
+  const { told: reported, on } = listener()
   server.knowsWatch = false
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
-  expect(told).toEqual(['BACKEND_UNAVAILABLE'])
+  expect(reported).toEqual(['BACKEND_UNAVAILABLE'])
   hub.close()
 })
 
 it("reports missed events if the store's revision has gone backwards", async () => {
   const { clock, streams, hub } = stage()
-  const { told, on } = listener()
+  const { told: reported, on } = listener()
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
   const header = { revision: 2n } as WatchResponse['header']
   streams[0]?.tell({ watchId: 0n, created: true, header })
   await clock.advanceAsync(0)
-  expect(told).toEqual(['missed'])
+  expect(reported).toEqual(['missed'])
   hub.close()
 })
 
 it('delivers a deletion once, and reports missed events after a compaction', async () => {
   const { clock, streams, hub } = stage()
-  const { told, on } = listener()
+  const { told: reported, on } = listener()
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
   const olderPut = { type: 0, kv: { modRevision: 6n } } as unknown as typeof deletion
@@ -146,14 +146,14 @@ it('delivers a deletion once, and reports missed events after a compaction', asy
   streams[0]?.tell({ events: [olderPut, deletion] })
   streams[0]?.tell({ canceled: true, compactRevision: 20n })
   await clock.advanceAsync(0)
-  expect(told).toEqual(['deleted', 'missed'])
+  expect(reported).toEqual(['deleted', 'missed'])
   hub.close()
 })
 
 describe('a watch that is refused at once, in an answer without a watch id', () => {
   it('is requested again on a new stream with a new login if the auth token had expired', async () => {
     const { clock, streams, failures, hub } = stage()
-    const { told, on } = listener()
+    const { told: reported, on } = listener()
     hub.watch(target('a/1'), listener().on)
     await clock.advanceAsync(0)
     streams[0]?.tell({ watchId: 0n, created: true })
@@ -168,7 +168,7 @@ describe('a watch that is refused at once, in an answer without a watch id', () 
     await clock.advanceAsync(0)
     expect(streams[1]?.asked).toEqual(['a/1', 'a/2'])
     expect(failures).toEqual(['login'])
-    expect(told).toEqual(['deleted'])
+    expect(reported).toEqual(['deleted'])
     hub.close()
   })
 
@@ -204,7 +204,7 @@ describe('closing the last watch and opening another at the same instant', () =>
 
   it('keeps checking for a silent connection', async () => {
     const { clock, failures, server, hub } = stage()
-    const { told, on } = listener()
+    const { told: reported, on } = listener()
     const first = hub.watch(target('a/1'), listener().on)
     await clock.advanceAsync(0)
     first.close()
@@ -215,7 +215,7 @@ describe('closing the last watch and opening another at the same instant', () =>
     expect(server.asked).toBeGreaterThan(0)
     // The cluster closes the connection, and with it the stream.
     expect(failures).toContain('broken')
-    expect(told).toEqual(['lost contact'])
+    expect(reported).toEqual(['lost contact'])
     hub.close()
     expect(clock.pendingTimers()).toBe(0)
   })
@@ -223,23 +223,23 @@ describe('closing the last watch and opening another at the same instant', () =>
 
 it('moves on from a server that cannot serve reads, and tells its listeners to reread their keys', async () => {
   const { clock, streams, failures, server, hub } = stage()
-  const { told, on } = listener()
+  const { told: reported, on } = listener()
   hub.watch(target('a/1'), on)
   Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: request timed out') })
   await clock.advanceAsync(1.5 * checkMs)
   streams[1]?.tell({ watchId: 0n, created: true })
   await clock.advanceAsync(0)
-  expect([failures, told]).toEqual([['busy'], ['missed']])
+  expect([failures, reported]).toEqual([['busy'], ['missed']])
   hub.close()
 })
 
 it('keeps a watch whose user has lost read permission', async () => {
   const { clock, streams, server, hub } = stage()
-  const { told, on } = listener()
+  const { told: reported, on } = listener()
   hub.watch(target('a/1'), on)
   Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: permission denied') })
   await clock.advanceAsync(10 * checkMs)
-  expect([streams.length, told]).toEqual([1, []])
+  expect([streams.length, reported]).toEqual([1, []])
   hub.close()
 })
 

@@ -71,7 +71,7 @@ export class WatchHub {
   #heardMs = 0
   #isLost = false
   /** True after a failed probe. A lagging server still accepts new watches, so their keys must be read again. */
-  #isDoubted = false
+  #mayBeLagging = false
   #cause: unknown
   #isClosed = false
 
@@ -227,8 +227,8 @@ export class WatchHub {
 
   #heard(): void {
     this.#heardMs = this.#cluster.clock.monotonicMs()
-    if (!this.#isLost && !this.#isDoubted) return
-    this.#isLost = this.#isDoubted = false
+    if (!this.#isLost && !this.#mayBeLagging) return
+    this.#isLost = this.#mayBeLagging = false
     for (const watch of [...this.#watches]) this.#miss(watch)
   }
 
@@ -265,7 +265,7 @@ export class WatchHub {
         return this.#heard()
       this.#cause = error
       if (failure.is === 'login') return mayLogIn ? this.#ask(false) : undefined
-      this.#isDoubted = true
+      this.#mayBeLagging = true
       this.#cluster.failed(stream.endpoint, failure)
       if (failure.is === 'busy') this.#endStream()
     }

@@ -46,8 +46,8 @@ export function failureOf(
 ): ApiFailure {
   const json = jsonIn(body)
   const { kind, reason, message, details } = fieldsOf(json)
-  const said = json === undefined ? excerpt(body, 200) : textOf(message)
-  const text = `${[status, textOf(reason)].filter(Boolean).join(' ')}: ${said || 'the API server gave no reason'}`
+  const serverMessage = json === undefined ? excerpt(body, 200) : textOf(message)
+  const text = `${[status, textOf(reason)].filter(Boolean).join(' ')}: ${serverMessage || 'the API server gave no reason'}`
   return new ApiFailure(status, text, {
     about: textOf(fieldsOf(details)['kind']),
     isStatus: kind === 'Status',

@@ -19,7 +19,7 @@ import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
 import { requestWithin } from '../../waiting/within.ts'
 import type { SessionDriver, StoreDriver } from '../../runtime/session/store-driver.ts'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
-import { intervalsOf, type LeasePace } from '../../lease/pace.ts'
+import { intervalsOf, type LeaseDurations } from '../../lease/durations.ts'
 import type { Identity } from '../../lease/record.ts'
 import type { ClusterAccess } from './access/access.ts'
 import type { AccessRequest } from './access/find-access.ts'
@@ -34,7 +34,7 @@ import type { KubernetesLease } from './lease-object.ts'
 import { LeaseRequests } from './lease-requests.ts'
 import { KubernetesLeases } from './lease-store.ts'
 import { lockFormats, type KubernetesObject, type LeaseVersion, type LockKind } from './lock-format.ts'
-import { scaledPace } from './pace-options.ts'
+import { scaledDurations } from './duration-options.ts'
 import type { ServerStart } from './server-start.ts'
 
 const WAITED_MS = 500
@@ -61,7 +61,7 @@ export interface KubernetesDriverOptions {
   readonly lock: LockKind
   readonly scope: string | undefined
   readonly timing: LeaseTiming
-  readonly pace: LeasePace
+  readonly pace: LeaseDurations
   readonly tokenBase: bigint
   /** Returns the announcement options for the connection's namespace. Undefined if nothing is announced. */
   readonly announce: ((namespace: string) => AnnouncementOptions) | undefined
@@ -107,7 +107,7 @@ export class KubernetesDriver implements StoreDriver {
   }
 
   async start(o: Cancellable): Promise<void> {
-    const { timing, pace, tokenBase, announce, start } = this.#options
+    const { timing, pace: durations, tokenBase, announce, start } = this.#options
     // This may be slow, because an application's KubeConfig may run a program or call a service for its credentials.
     const access = await settledOrAborted(
       this.#options.access({ ended: this.#ended.signal, onSlow: (problem) => this.#warn(problem) }),
@@ -128,7 +128,7 @@ export class KubernetesDriver implements StoreDriver {
       server,
       namespace,
       start,
-      retryAfterMaxMs: intervalsOf(pace).attemptMs,
+      retryAfterMaxMs: intervalsOf(durations).attemptMs,
     })
     const store = new KubernetesLeases({
       requests,
@@ -137,15 +137,15 @@ export class KubernetesDriver implements StoreDriver {
       leaseOf: (election) => this.#leaseOf(election),
       scope: this.#options.scope ?? scopeOf(access, namespace),
       tokenBase,
-      leaseMs: pace.leaseMs,
-      retryMs: pace.retryMs,
+      leaseMs: durations.leaseMs,
+      retryMs: durations.retryMs,
     })
     const announced = announce?.(access.namespace)
     this.#connection = {
       client,
       requests,
       store,
-      sessions: new RecordSessions(store, this.#env, { timing, ...intervalsOf(pace), pollMs: NEVER_MS }),
+      sessions: new RecordSessions(store, this.#env, { timing, ...intervalsOf(durations), pollMs: NEVER_MS }),
       announcements: announced && new Announcements(access, this.#env, { namespace, format }, announced),
     }
     try {
@@ -161,8 +161,9 @@ export class KubernetesDriver implements StoreDriver {
   open({ candidateId, leaseMs }: SessionRequest): Promise<SessionDriver> {
     const { store, sessions, announcements } = this.#connected()
     const incarnation = this.#env.random.id()
-    const pace = leaseMs === undefined ? this.#options.pace : scaledPace(this.#options.pace, leaseMs)
-    const session = sessions.open({ candidateId, leaseMs }, { incarnation, ...intervalsOf(pace) })
+    const durations =
+      leaseMs === undefined ? this.#options.pace : scaledDurations(this.#options.pace, leaseMs)
+    const session = sessions.open({ candidateId, leaseMs }, { incarnation, ...intervalsOf(durations) })
     /** The election of each Lease. */
     const elections = new Map<string, string>()
     return Promise.resolve({

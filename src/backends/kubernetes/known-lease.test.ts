@@ -19,17 +19,17 @@ describe('the known state of a Lease', () => {
   it('does not go back if an answer arrives after a newer event', () => {
     const known = make()
     known.answered(led(5, 'a'), known.news)
-    const askedAt = known.news
+    const countAtSend = known.news
     expect(known.pushed(led(7, 'b', 2), 'changed')).toMatchObject({ version: '7', record: { holder: 'b' } })
-    expect(known.answered(led(6, 'a'), askedAt)).toMatchObject({ version: '7', record: { holder: 'b' } })
-    expect(known.answered(null, askedAt)).toMatchObject({ version: '7' })
+    expect(known.answered(led(6, 'a'), countAtSend)).toMatchObject({ version: '7', record: { holder: 'b' } })
+    expect(known.answered(null, countAtSend)).toMatchObject({ version: '7' })
   })
 
   it('does not go back if the answers to two reads arrive in the wrong order', () => {
     const known = make()
-    const askedAt = known.news
-    known.answered(led(7, 'b', 2), askedAt)
-    expect(known.answered(led(6, 'a'), askedAt)).toMatchObject({ version: '7' })
+    const countAtSend = known.news
+    known.answered(led(7, 'b', 2), countAtSend)
+    expect(known.answered(led(6, 'a'), countAtSend)).toMatchObject({ version: '7' })
   })
 
   it('goes back if a later request gets an older state, as after a restore', () => {

@@ -30,7 +30,7 @@ interface State {
 export class KnownLease {
   readonly #options: KnownLeaseOptions
   #state: State | undefined
-  #news = 0
+  #updateCount = 0
 
   constructor(options: KnownLeaseOptions) {
     this.#options = options
@@ -55,20 +55,20 @@ export class KnownLease {
    * outdated.
    */
   get news(): number {
-    return this.#news
+    return this.#updateCount
   }
 
-  /** Records the answer to a read. `askedAt` is the value that `news` had when it was sent. */
-  answered(object: KubernetesObject | null, askedAt: number): LeaseSeen<LeaseVersion> {
+  /** Records the answer to a read. `countAtSend` is the value that `news` had when it was sent. */
+  answered(object: KubernetesObject | null, countAtSend: number): LeaseSeen<LeaseVersion> {
     const state = this.#state
     if (object === null) {
-      if (state !== undefined && this.#news === askedAt) this.#state = { ...state, version: null }
-    } else if (state === undefined || this.#news === askedAt || numberOf(object) >= state.newest) {
+      if (state !== undefined && this.#updateCount === countAtSend) this.#state = { ...state, version: null }
+    } else if (state === undefined || this.#updateCount === countAtSend || numberOf(object) >= state.newest) {
       this.#adopt(object)
       if (state !== undefined && numberOf(object) < state.newest)
         this.#options.onWentBack?.(state.newest, numberOf(object))
     }
-    if (this.version !== (state?.version ?? null)) this.#news++
+    if (this.version !== (state?.version ?? null)) this.#updateCount++
     return this.seen()
   }
 
@@ -77,7 +77,7 @@ export class KnownLease {
     const state = this.#state
     const number = numberOf(object)
     if (state !== undefined && number <= state.newest) return undefined
-    this.#news++
+    this.#updateCount++
     if (event === 'changed') this.#adopt(object)
     else if (state !== undefined) this.#state = { ...state, version: null, newest: number }
     return this.seen()
@@ -91,7 +91,7 @@ export class KnownLease {
     const version = versionOf(object)
     const token = renews ?? this.#options.tokenBase + BigInt(version)
     const acquisition = { key: acquisitionOf(object, this.#options.format), token }
-    this.#news++
+    this.#updateCount++
     const state = this.#state
     if (state === undefined || BigInt(version) >= state.newest) {
       this.#state = { object, version, newest: BigInt(version), acquisition }

@@ -73,10 +73,10 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   async read(election: string, { signal }: Call): Promise<LeaseSeen<LeaseVersion>> {
     const lease = this.#options.leaseOf(election)
     const { known, watchers } = this.#lease(lease)
-    const askedAt = known.news
+    const countAtSend = known.news
     const object = await this.#options.requests.get(lease, signal)
     const before = known.version
-    const seen = known.answered(object, askedAt)
+    const seen = known.answered(object, countAtSend)
     // Notify the watchers if this read saw a change first, because the watch's event will then be dropped as old.
     if (seen.version !== before) for (const changed of watchers) changed(seen)
     return seen

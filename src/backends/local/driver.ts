@@ -13,12 +13,12 @@ import type {
 } from '../../contract/backend.ts'
 import { MEMO_STORED } from '../../contract/memo.ts'
 import { followLeader } from '../database/follow-leader.ts'
-import { Notices } from '../database/notices.ts'
+import { Notifier } from '../database/notifier.ts'
 import type { SessionEvents, StoreDriver } from '../../runtime/session/store-driver.ts'
 import { cancelled } from '../../waiting/abort.ts'
 import { pause } from '../../waiting/pause.ts'
 import { Folder, folderFailure, placeOf } from './folder.ts'
-import { listen, Lives } from './liveness.ts'
+import { listen, ProcessLiveness } from './liveness.ts'
 import { LocalSession } from './session.ts'
 import type { LocalHost } from './session.ts'
 
@@ -37,7 +37,7 @@ export const localCapabilities: BackendCapabilities = {
 /** The poll interval if file notifications are unavailable, as when the user has too many inotify watches. */
 const POLL_MS = 100
 /** How often to check that the path still leads to the folder that is being watched. */
-const MOVED_LOOK_MS = 250
+const MOVED_POLL_MS = 250
 /** The pause between two attempts while the warden of a dead process still holds the candidate id. */
 const ID_RETRY_MS = 50
 
@@ -54,8 +54,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
   }
   readonly env: BackendEnv
   readonly folder: Folder
-  readonly notices: Notices
-  readonly #lives: Lives
+  readonly notices: Notifier
+  readonly #liveness: ProcessLiveness
   readonly #leaseMs: number
   readonly #sessions = new Set<LocalSession>()
   #watcher: FSWatcher | undefined
@@ -64,8 +64,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
   constructor(path: string, env: BackendEnv, leaseMs: number) {
     this.env = env
     this.folder = new Folder(path)
-    this.notices = new Notices(env.clock)
-    this.#lives = new Lives(this.folder, env.clock, () => this.notices.wake())
+    this.notices = new Notifier(env.clock)
+    this.#liveness = new ProcessLiveness(this.folder, env.clock, () => this.notices.wake())
     this.#leaseMs = leaseMs
   }
 
@@ -141,14 +141,14 @@ export class LocalDriver implements StoreDriver, LocalHost {
 
   async close(): Promise<void> {
     this.#unwatch()
-    this.#lives.close()
+    this.#liveness.close()
   }
 
   async holderOf(place: string): Promise<string | undefined> {
     // The watcher is undefined if the folder was removed.
     if (this.#watcher === undefined) await this.scope()
     const [holder] = this.folder.list(place)
-    if (holder === undefined || (await this.#lives.of(holder)) !== 'gone') return holder
+    if (holder === undefined || (await this.#liveness.of(holder)) !== 'gone') return holder
     this.folder.leave(place, holder)
     return undefined
   }
@@ -162,7 +162,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
     while (!this.folder.take(place, session)) {
       const holder = await this.holderOf(place)
       if (holder === undefined) continue
-      if ((await this.#lives.of(holder)) === 'alive') throw duplicateId(candidateId)
+      if ((await this.#liveness.of(holder)) === 'alive') throw duplicateId(candidateId)
       await pause(this.env.clock, ID_RETRY_MS, signal)
     }
   }
@@ -170,7 +170,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
   /** Removes the files of dead sessions. Nobody else would, because only the death of a leader is noticed. */
   async #removeDead(): Promise<void> {
     for (const session of this.folder.sessions())
-      if ((await this.#lives.of(session)) === 'gone') this.folder.remove(session)
+      if ((await this.#liveness.of(session)) === 'gone') this.folder.remove(session)
   }
 
   #watch(): void {
@@ -184,7 +184,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
         this.#changed(name === null || isRemoved ? undefined : `elections/${name.replace(/\.json$/, '')}`)
       }).on('error', () => this.#unwatch())
       // All backends of this folder share one watcher.
-      watchFile(path, { persistent: false, interval: MOVED_LOOK_MS }, this.#looked).setMaxListeners(Infinity)
+      watchFile(path, { persistent: false, interval: MOVED_POLL_MS }, this.#onStat).setMaxListeners(Infinity)
     } catch {
       this.#unwatch()
     }
@@ -194,7 +194,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
    * Notices that the path now leads to another folder, as when a deploy renames a parent or switches a symlink. The
    * watcher would keep following the old one.
    */
-  readonly #looked = ({ ino }: Stats): void => {
+  readonly #onStat = ({ ino }: Stats): void => {
     // Keep the watcher while the path is unreadable, so that this is called again.
     if (ino !== this.#watchedInode && this.#changed(undefined)) this.#unwatch()
   }
@@ -202,7 +202,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
   #unwatch(): void {
     this.#watcher?.close()
     this.#watcher = undefined
-    unwatchFile(this.folder.at('elections'), this.#looked)
+    unwatchFile(this.folder.at('elections'), this.#onStat)
   }
 
   /**

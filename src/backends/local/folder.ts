@@ -91,7 +91,7 @@ export class Folder {
   }
 
   make(path: string): void {
-    if (!unless(['EEXIST'], () => this.#needsRoom(() => fs.mkdirSync(path)))) return
+    if (!unless(['EEXIST'], () => this.#explainingDiskFull(() => fs.mkdirSync(path)))) return
     try {
       this.#share(path, 0o2777)
     } catch (error) {
@@ -105,7 +105,7 @@ export class Folder {
   take(place: string, session: string): boolean {
     const draft = this.at('sessions', session, 'draft')
     this.make(draft)
-    this.#needsRoom(() => fs.writeFileSync(join(draft, session), ''))
+    this.#explainingDiskFull(() => fs.writeFileSync(join(draft, session), ''))
     return unless(['ENOTEMPTY', 'EEXIST'], () => fs.renameSync(draft, this.at(place)))
   }
 
@@ -114,7 +114,7 @@ export class Folder {
    */
   writeLease(session: string, leaseMs: number): void {
     const file = this.at('sessions', session, 'lease')
-    this.#needsRoom(() => fs.writeFileSync(file, String(leaseMs)))
+    this.#explainingDiskFull(() => fs.writeFileSync(file, String(leaseMs)))
     fs.chmodSync(file, 0o644)
   }
 
@@ -241,12 +241,12 @@ export class Folder {
 
   /** Writes a file that every user of the folder can read. */
   put(path: string, text: string, options?: fs.WriteFileOptions): void {
-    this.#needsRoom(() => fs.writeFileSync(path, text, options))
+    this.#explainingDiskFull(() => fs.writeFileSync(path, text, options))
     this.#share(path, 0o666)
   }
 
   /** Runs a write, and adds the folder to an ENOSPC error, because Node does not say which disk is full. */
-  #needsRoom(write: () => void): void {
+  #explainingDiskFull(write: () => void): void {
     try {
       write()
     } catch (error) {

@@ -12,7 +12,7 @@ import { pause } from '../../waiting/pause.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
 /** `ending` means that the process is dead, but its warden may still be stopping the commands that it started. */
-type Life = 'alive' | 'ending' | 'gone'
+type ProcessState = 'alive' | 'ending' | 'gone'
 
 /** The pause between the end of a connection and the next attempt. */
 const RETRY_MS = 100
@@ -49,11 +49,11 @@ export async function listen(folder: Folder, session: string): Promise<{ close()
   return { close }
 }
 
-export class Lives {
+export class ProcessLiveness {
   readonly #folder: Folder
   readonly #clock: Clock
   readonly #changed: () => void
-  readonly #known = new Map<string, Promise<Life>>()
+  readonly #known = new Map<string, Promise<ProcessState>>()
   /** Sessions that answered this process, until they are dead. */
   readonly #answered = new Set<string>()
   readonly #sockets = new Set<Socket>()
@@ -67,10 +67,10 @@ export class Lives {
     allowManyListeners(this.#closed.signal)
   }
 
-  of(session: string): Promise<Life> {
-    const life = this.#known.get(session) ?? this.#ask(session)
-    this.#known.set(session, life)
-    return life
+  of(session: string): Promise<ProcessState> {
+    const state = this.#known.get(session) ?? this.#ask(session)
+    this.#known.set(session, state)
+    return state
   }
 
   close(): void {
@@ -78,7 +78,7 @@ export class Lives {
     for (const socket of this.#sockets) socket.destroy()
   }
 
-  #ask(session: string): Promise<Life> {
+  #ask(session: string): Promise<ProcessState> {
     const socket = connect(this.#folder.at('sessions', session, 'socket'))
     this.#sockets.add(socket.resume().unref())
     let isDead = false
@@ -100,17 +100,17 @@ export class Lives {
         // The warden's file could not be read. The session counts as alive until the next check.
         if (wardenMs === undefined) isDead = false
         if (isDead) this.#answered.delete(session)
-        const life = (wardenMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
-        resolve(life)
-        this.#known.set(session, Promise.resolve(life))
-        if (life === 'gone') this.#changed()
+        const state = (wardenMs ?? 0) > 0 ? 'ending' : isDead ? 'gone' : 'alive'
+        resolve(state)
+        this.#known.set(session, Promise.resolve(state))
+        if (state === 'gone') this.#changed()
         // Check again later. The kernel closes a dead process's listening socket last, and a live process that has
         // run out of descriptors drops each connection.
         pause(this.#clock, wardenMs || RETRY_MS, this.#closed.signal)
           .then(() => {
             this.#known.delete(session)
             try {
-              if (life === 'ending') this.#folder.remove(session)
+              if (state === 'ending') this.#folder.remove(session)
             } finally {
               this.#changed()
             }

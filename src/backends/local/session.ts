@@ -1,6 +1,6 @@
 import type { Timer } from '../../seams/clock.ts'
 import type { BackendEnv, Metadata, SessionTicket } from '../../contract/backend.ts'
-import type { Notices } from '../database/notices.ts'
+import type { Notifier } from '../database/notifier.ts'
 import { sessionGone } from '../../runtime/session/failures.ts'
 import type { Claim, SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
 import { placeOf } from './folder.ts'
@@ -11,7 +11,7 @@ export interface LocalHost {
   readonly env: BackendEnv
   readonly folder: Folder
   /** Wakes the readers of a place when it changes. */
-  readonly notices: Notices
+  readonly notices: Notifier
   /** Resolves with the session that holds the place. Frees the place of a dead session first. */
   holderOf(place: string): Promise<string | undefined>
   /** How long to wait before reading again if no notification arrives, in ms. */
@@ -50,10 +50,10 @@ export class LocalSession implements SessionDriver {
   }
 
   async acquire(claim: Claim): Promise<bigint> {
-    const { folder, notices, env } = this.#host
+    const { folder, notices: notifier, env } = this.#host
     const { id: session, candidateId: id } = this.#open
     const place = placeOf('elections', claim.election)
-    const reader = notices.reader(place, claim.signal)
+    const reader = notifier.reader(place, claim.signal)
     try {
       for (;;) {
         claim.signal.throwIfAborted()

@@ -58,7 +58,7 @@ export class Link {
    * Runs `question` at the arbiter and resolves with its result. The request is resent until the reply arrives or
    * `signal` aborts, but it runs only once. If the process is killed, the promise never settles.
    */
-  ask<Answer>(question: () => Answer, signal?: AbortSignal): Promise<Answer> {
+  ask<Answer>(request: () => Answer, signal?: AbortSignal): Promise<Answer> {
     const answer = deferred<Answer>()
     let answered: (() => void) | undefined
     let timer: Timer | undefined
@@ -77,7 +77,7 @@ export class Link {
     }
     const send = (): void => {
       this.toArbiter(() => {
-        answered ??= settled(question, answer)
+        answered ??= settled(request, answer)
         this.toClient(arrive)
       })
       timer = this.#client.setTimer(RETRY_MS, send)
@@ -126,9 +126,9 @@ export class Link {
 }
 
 /** Runs `question` now, and returns a function that settles `answer` with its outcome. */
-function settled<Answer>(question: () => Answer, answer: Deferred<Answer>): () => void {
+function settled<Answer>(request: () => Answer, answer: Deferred<Answer>): () => void {
   try {
-    const value = question()
+    const value = request()
     return () => answer.resolve(value)
   } catch (error) {
     return () => answer.reject(error)

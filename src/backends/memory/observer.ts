@@ -10,7 +10,7 @@ export class MemoryObservation {
   readonly #election: string
   readonly #on: ObserveEvents
   readonly #linkWatch: { cancel(): void }
-  #told: ElectionState | 'unknown' | undefined
+  #lastReported: ElectionState | 'unknown' | undefined
   #revision = -1
   #heardAtMs: number
   #timer: Timer | undefined
@@ -48,23 +48,25 @@ export class MemoryObservation {
     this.#heardAtMs = this.#host.env.clock.monotonicMs()
     if (revision < this.#revision) return
     this.#revision = revision
-    if (isSame(state, this.#told)) return
-    this.#told = state
+    if (isSame(state, this.#lastReported)) return
+    this.#lastReported = state
     if (state.is === 'led') this.#on.led(state.leader)
     else this.#on.vacant()
   }
 
   #loseContact(): void {
-    if (this.#told === 'unknown') return
-    this.#told = 'unknown'
+    if (this.#lastReported === 'unknown') return
+    this.#lastReported = 'unknown'
     this.#on.unknown(
       new MandateError('BACKEND_UNAVAILABLE', 'the memory space did not answer for a lease', {}),
     )
   }
 }
 
-function isSame(state: ElectionState, told: ElectionState | 'unknown' | undefined): boolean {
-  if (typeof told !== 'object' || state.is !== told.is) return false
-  if (state.is === 'vacant' || told.is === 'vacant') return true
-  return state.leader.token === told.leader.token && state.leader.metadata === told.leader.metadata
+function isSame(state: ElectionState, lastReported: ElectionState | 'unknown' | undefined): boolean {
+  if (typeof lastReported !== 'object' || state.is !== lastReported.is) return false
+  if (state.is === 'vacant' || lastReported.is === 'vacant') return true
+  return (
+    state.leader.token === lastReported.leader.token && state.leader.metadata === lastReported.leader.metadata
+  )
 }

@@ -36,10 +36,10 @@ export class Changes {
 
   /** Closes a stream that is no longer needed. Opens one that is, unless it was refused recently. */
   adjust(): void {
-    const { env, notices } = this.#options
+    const { env, notices: notifier } = this.#options
     const nowMs = env.clock.monotonicMs()
-    if (!notices.areAwaited) {
-      if (notices.arrive && nowMs - this.#awaitedAtMs > LINGER_MS)
+    if (!notifier.areAwaited) {
+      if (notifier.arrive && nowMs - this.#awaitedAtMs > LINGER_MS)
         this.#stream?.close().catch(() => undefined)
       return
     }
@@ -67,7 +67,8 @@ export class Changes {
     try {
       for await (const change of stream) {
         const row = 'fullDocument' in change ? change.fullDocument : undefined
-        if (row && !isStandby(row._id) && !isPermanent(row._id)) this.#options.notices.received(noticeOf(row))
+        if (row && !isStandby(row._id) && !isPermanent(row._id))
+          this.#options.notices.received(notificationOf(row))
       }
     } catch {
       // The client resumes a stream if it can. An outage is reported by the requests that it fails.
@@ -77,14 +78,14 @@ export class Changes {
   }
 
   #setArriving(arrive: boolean): void {
-    const { notices } = this.#options
-    if (this.#isClosed || notices.arrive === arrive) return
-    notices.arrive = arrive
-    notices.wake()
+    const { notices: notifier } = this.#options
+    if (this.#isClosed || notifier.arrive === arrive) return
+    notifier.arrive = arrive
+    notifier.wake()
   }
 }
 
-function noticeOf({ _id: name, token, session, holder, isAbandoned }: RowDocument): string {
+function notificationOf({ _id: name, token, session, holder, isAbandoned }: RowDocument): string {
   const isFree = isElection(name) && (holder === null || isAbandoned === true)
   return `${isFree ? token : '-'} ${session ?? '-'} ${name}`
 }

@@ -2,7 +2,7 @@
 import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { Problem } from '../../errors/kinds.ts'
 import { connectionKind } from '../../errors/system-errors.ts'
-import { invalidOption, NOT_SHOWN } from '../../input/invalid-option.ts'
+import { invalidOption, REDACTED } from '../../input/invalid-option.ts'
 import { hideSecrets } from '../../input/secrets.ts'
 
 /** A failure that the server reports inside a successful reply. */
@@ -49,7 +49,7 @@ export const hasGivenUp = (error: unknown): boolean =>
   isError(error) && error.name === 'MongoTopologyClosedError'
 
 export const refusedUrl = (error: unknown): MandateError =>
-  invalidOption('database', NOT_SHOWN, `a URL that MongoDB accepts (${hideSecrets(messageOf(error))})`)
+  invalidOption('database', REDACTED, `a URL that MongoDB accepts (${hideSecrets(messageOf(error))})`)
 
 export function failureOf(cause: unknown): unknown {
   if (cause instanceof MandateError || !isError(cause)) return cause

@@ -18,7 +18,7 @@ import type {
 import { Link } from '../database/link.ts'
 import { SqlRequests } from '../database/sql-requests.ts'
 import { isTrue, pageOf, viewOf, type Row } from '../database/sql-rows.ts'
-import { Bell } from './bell.ts'
+import { LockNotifier } from './lock-notifier.ts'
 import type { Connection, ConnectionSource } from './clients.ts'
 import { MYSQL } from './error-codes.ts'
 import { THEN, withValues } from './query.ts'
@@ -40,7 +40,7 @@ export class MysqlTable implements ElectionTable {
   readonly #link: Link<Connection>
   readonly #sql: SqlRequests
   readonly #setup: MysqlSetup
-  readonly #bell: Bell
+  readonly #lockNotifier: LockNotifier
   /** The rows of failed writes. A transaction may be holding one, and waiting for it again would delay the renewals. */
   readonly #suspects = new Set<string>()
   #hasJoined = false
@@ -55,7 +55,7 @@ export class MysqlTable implements ElectionTable {
     this.#link = new Link({ ...o, clock: o.env.clock, open: source.connect, hint: source.hint })
     this.#sql = new SqlRequests({ ...o, link: this.#link, server: MYSQL, remedy: remedyFor(prefix) })
     this.#setup = new MysqlSetup(this.#sql, o.env, prefix)
-    this.#bell = new Bell(this.#link, source, prefix, o)
+    this.#lockNotifier = new LockNotifier(this.#link, source, prefix, o)
   }
 
   prepare(o: Call): Promise<boolean> {
@@ -74,8 +74,8 @@ export class MysqlTable implements ElectionTable {
     // A connection that was opened on a read-only server stays read-only.
     if (!this.#hasJoined && this.#leftAtMs !== -Infinity) await this.#abandon(o)
     this.#hasJoined = true
-    await this.#ask('join', [candidateId, id, forMs, leaseMs], o)
-    if (this.#setup.features.locks) await this.#bell.use('hold', id, o)
+    await this.#query('join', [candidateId, id, forMs, leaseMs], o)
+    if (this.#setup.features.locks) await this.#lockNotifier.use('hold', id, o)
   }
 
   async sync({ names, session, renewal }: SyncRequest, o: Call): Promise<View | undefined> {
@@ -88,10 +88,10 @@ export class MysqlTable implements ElectionTable {
       return [...steps, ['read', names, candidateId]]
     })
     const isRenewed = changedRows(results[0]) > 0
-    if (isRenewed && this.#setup.features.locks) void this.#bell.use('hold', id, o)
+    if (isRenewed && this.#setup.features.locks) void this.#lockNotifier.use('hold', id, o)
     const rows = results.filter((row) => 'scope' in row)
     const view = viewOf(rows, (named, row) =>
-      isTrue(row['can_hear']) && this.#bell.hears(named) ? Infinity : undefined,
+      isTrue(row['can_hear']) && this.#lockNotifier.hears(named) ? Infinity : undefined,
     )
     if (view === undefined) return undefined
     // An observer may have started before the tables existed.
@@ -101,8 +101,8 @@ export class MysqlTable implements ElectionTable {
   }
 
   async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
-    await this.#ask('leave', [id, expiresAtUs], o)
-    void this.#bell.use('drop', id, o)
+    await this.#query('leave', [id, expiresAtUs], o)
+    void this.#lockNotifier.use('drop', id, o)
   }
 
   /** No ring is needed, because the end of the connection wakes the standbys. */
@@ -118,7 +118,7 @@ export class MysqlTable implements ElectionTable {
       const list = sent.map(({ name, token, successor }) => [name, token, successor])
       return [...creating(sent), ['free', list, session], ['freed', list]]
     })
-    void this.#bell.use('ring', session, o)
+    void this.#lockNotifier.use('ring', session, o)
     // If a successor has already taken a row, only the count shows that it was freed.
     const isComplete = changedRows(results.findLast((row) => 'count' in row)) === releases.length
     return (isComplete ? releases : results).flatMap(({ name }) => (typeof name === 'string' ? [name] : []))
@@ -126,21 +126,25 @@ export class MysqlTable implements ElectionTable {
 
   async publish({ name, token, session, metadata }: RowContent, o: Call): Promise<boolean> {
     const values = [name, token, session, metadata]
-    const written = await this.#ask('publish', values, o)
-    void this.#bell.use('ring', session ?? '', o)
+    const written = await this.#query('publish', values, o)
+    void this.#lockNotifier.use('ring', session ?? '', o)
     // Some servers count only the rows that a statement has really changed.
-    return changedRows(written[0]) > 0 || (await this.#ask('isPublished', values, o)).length > 0
+    return changedRows(written[0]) > 0 || (await this.#query('isPublished', values, o)).length > 0
   }
 
   async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
-    const [result] = await this.#ask('swap', [byName(swaps).map(({ name, from, to }) => [name, from, to])], o)
+    const [result] = await this.#query(
+      'swap',
+      [byName(swaps).map(({ name, from, to }) => [name, from, to])],
+      o,
+    )
     // A changed row counts twice. An inserted row counts once, but so does one that has not matched.
     const updates = swaps.filter(({ from }) => from !== null)
     return changedRows(result) === swaps.length + updates.length ? updates.map(({ name }) => name) : []
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {
-    await this.#ask(
+    await this.#query(
       'put',
       [byName(rows).map((row) => [row.name, row.token, row.session, row.holder, row.metadata])],
       o,
@@ -148,21 +152,21 @@ export class MysqlTable implements ElectionTable {
   }
 
   async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
-    await this.#ask('remove', [byName(rows).map(({ name, token }) => [name, token])], o)
+    await this.#query('remove', [byName(rows).map(({ name, token }) => [name, token])], o)
   }
 
   async list({ cursor = '', namePrefix = '', session, vacantBelow }: PageRequest, o: Call): Promise<Page> {
     return pageOf(
-      await this.#ask('list', [cursor, `${namePrefix}%`, session ?? null, vacantBelow ?? null], o),
+      await this.#query('list', [cursor, `${namePrefix}%`, session ?? null, vacantBelow ?? null], o),
     )
   }
 
   async purge(beforeUs: number, o: Call): Promise<void> {
-    await this.#ask('purge', [beforeUs], o)
+    await this.#query('purge', [beforeUs], o)
   }
 
   async close(): Promise<void> {
-    await Promise.all([this.#link.close(), this.#bell.close()])
+    await Promise.all([this.#link.close(), this.#lockNotifier.close()])
   }
 
   /** Sends the steps for these rows. If a transaction has locked one of them, the others get a second attempt. */
@@ -175,7 +179,7 @@ export class MysqlTable implements ElectionTable {
       const sent = await this.#withoutLocked(rows, o)
       for (const { name } of sent) this.#suspects.add(name)
       try {
-        const results = await this.#askAll(stepsFor(sent), o)
+        const results = await this.#queryAll(stepsFor(sent), o)
         for (const { name } of sent) this.#suspects.delete(name)
         return results
       } catch (error) {
@@ -186,7 +190,7 @@ export class MysqlTable implements ElectionTable {
 
   async #withoutLocked<T extends RowVersion>(rows: readonly T[], o: Call): Promise<readonly T[]> {
     if (!rows.some(({ name }) => this.#suspects.has(name))) return byName(rows)
-    const found = await this.#ask('unlocked', [rows.map(({ name }) => name)], o)
+    const found = await this.#query('unlocked', [rows.map(({ name }) => name)], o)
     const unlocked = new Set(found.map((row) => row['name']))
     return byName(rows).filter(({ name, token }) => token === 0n || unlocked.has(name))
   }
@@ -195,15 +199,15 @@ export class MysqlTable implements ElectionTable {
     return statementsFor(this.#prefix, this.#setup.features)[name]
   }
 
-  #ask(name: keyof Statements, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
-    return this.#askAll([[name, ...values]], o)
+  #query(name: keyof Statements, values: readonly unknown[], o: Call): Promise<readonly Row[]> {
+    return this.#queryAll([[name, ...values]], o)
   }
 
   /**
    * Dropped tables behave like empty ones. If a write has changed nothing, the server may be read-only, which is
    * checked too.
    */
-  async #askAll(steps: readonly Step[], o: Call): Promise<readonly Row[]> {
+  async #queryAll(steps: readonly Step[], o: Call): Promise<readonly Row[]> {
     const isWrite = !this.#statement(steps[0]![0]).startsWith('SELECT')
     const all: readonly Step[] = isWrite && steps.at(-1)?.[0] !== 'read' ? [...steps, ['isWritable']] : steps
     const text = all.map(([name, ...values]) => withValues(this.#statement(name), values)).join(THEN)

@@ -18,9 +18,15 @@ export interface PgClient {
   query(text: string, values?: unknown[]): Promise<{ readonly rows: readonly unknown[] }>
   /** Returns `I` outside a transaction. Older versions of `pg` lack this method. */
   getTransactionStatus?(): unknown
-  on(event: 'notification', listener: (notice: { readonly payload?: string | undefined }) => void): unknown
+  on(
+    event: 'notification',
+    listener: (notification: { readonly payload?: string | undefined }) => void,
+  ): unknown
   on(event: 'error' | 'end', listener: (error?: Error) => void): unknown
-  off(event: 'notification', listener: (notice: { readonly payload?: string | undefined }) => void): unknown
+  off(
+    event: 'notification',
+    listener: (notification: { readonly payload?: string | undefined }) => void,
+  ): unknown
   off(event: 'error' | 'end', listener: () => void): unknown
 }
 
@@ -238,13 +244,14 @@ async function listenBy(
   on: ConnectionEvents,
 ): Promise<ListeningConnection> {
   const { client } = open
-  const notice = ({ payload = '' }: { readonly payload?: string | undefined }): void => on.notice(payload)
+  const notification = ({ payload = '' }: { readonly payload?: string | undefined }): void =>
+    on.notice(payload)
   const lost = (): void => on.lost()
-  client.on('notification', notice)
+  client.on('notification', notification)
   client.on('error', lost)
   client.on('end', lost)
   const close = async (): Promise<void> => {
-    client.off('notification', notice)
+    client.off('notification', notification)
     client.off('end', lost)
     await open.close()
     client.off('error', lost)

@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { Notices } from '../database/notices.ts'
+import { Notifier } from '../database/notifier.ts'
 import type { ConnectionEvents } from './clients.ts'
 import { PostgresLink } from './link.ts'
 
@@ -13,12 +13,12 @@ async function reportsOf(
   when: 'always' | 'never' | 'with answers',
 ): Promise<{ readonly arrive: boolean; readonly reports: string[] }> {
   const clock = manualClock()
-  const notices = new Notices(clock)
+  const notifier = new Notifier(clock)
   const reports: string[] = []
   const listeners: ConnectionEvents[] = []
   let payload = ''
   const link = new PostgresLink({
-    notices,
+    notices: notifier,
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -53,7 +53,7 @@ async function reportsOf(
   listeners.at(-1)?.lost()
   await ask()
   await clock.advanceAsync(2000)
-  const { arrive } = notices
+  const { arrive } = notifier
   await link.close()
   return { arrive, reports }
 }
@@ -75,7 +75,7 @@ it('does not mistake a blocked event loop for a pooler', async () => {
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    notices: new Notices(clock),
+    notices: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -103,7 +103,7 @@ it('ends its probe in time for the first request, however long the lease is', as
   const clock = manualClock()
   const connection = { query: async () => [], close: async () => undefined }
   const link = new PostgresLink({
-    notices: new Notices(clock),
+    notices: new Notifier(clock),
     leaseMs: 60_000,
     connectMs: 30_000,
     channel: 'mandate',
@@ -130,7 +130,7 @@ it.each([
   const hang = vi.fn(() => new Promise<never>(() => undefined))
   const connection = { loginPid, query: async () => [{ pid: 1 }], close: async () => undefined }
   const link = new PostgresLink({
-    notices: new Notices(clock),
+    notices: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -161,7 +161,7 @@ it('probes again if two connections are lost during the probe', async () => {
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    notices: new Notices(clock),
+    notices: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',

@@ -34,11 +34,11 @@ export class PostgresLink {
   #probe: { readonly payload: string; readonly arrived: () => void } | undefined
 
   constructor(options: PostgresLinkOptions) {
-    const { source, channel, env, notices, connectMs, lockStatement } = options
+    const { source, channel, env, notices: notifier, connectMs, lockStatement } = options
     this.#options = options
-    const notice = (payload: string): void => {
+    const onNotification = (payload: string): void => {
       if (payload === this.#probe?.payload) this.#probe.arrived()
-      else notices.received(payload)
+      else notifier.received(payload)
     }
     let losses = 0
     const open: LinkOptions<SqlConnection>['open'] = async (o) => {
@@ -53,7 +53,7 @@ export class PostgresLink {
           this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
       }
       const startMs = env.clock.monotonicMs()
-      const connection = await source.connect(channel, { notice, lost, signal: o.signal })
+      const connection = await source.connect(channel, { notice: onNotification, lost, signal: o.signal })
       this.isListenRefused = connection.isListenRefused === true
       if (this.isListenRefused) this.#isNotified = false
       this.#isNotified ??= await this.#isProbeReceived(
@@ -61,7 +61,7 @@ export class PostgresLink {
         env.clock.monotonicMs() - startMs,
         probing.signal,
       )
-      notices.arrive = this.#isNotified === true
+      notifier.arrive = this.#isNotified === true
       const timeoutMs = Math.ceil(connectMs)
       // An application's single Client is never abandoned, so it needs no lock timeout.
       if (!this.keepsLocks) return source.connectAside ? withLockTimeout(connection, timeoutMs) : connection
@@ -70,7 +70,7 @@ export class PostgresLink {
       await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
       return connection
     }
-    this.#link = new Link({ clock: env.clock, notices, connectMs, hint: source.hint, open })
+    this.#link = new Link({ clock: env.clock, notices: notifier, connectMs, hint: source.hint, open })
   }
 
   get current(): SqlConnection | undefined {
@@ -101,8 +101,8 @@ export class PostgresLink {
     signal: AbortSignal,
   ): Promise<boolean | undefined> {
     const { source, channel, env, connectMs } = this.#options
-    const { connectAside, hasSessions } = source
-    if (connectAside === undefined) return false
+    const { connectAside: connectSecond, hasSessions } = source
+    if (connectSecond === undefined) return false
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
     let stage = 'connecting' as ProbeStage
@@ -112,17 +112,17 @@ export class PostgresLink {
       const payload = `probe ${env.random.id()}`
       this.#probe = { payload, arrived: () => resolve(true) }
       const send = async (): Promise<void> => {
-        const aside = await connectAside({ signal })
+        const second = await connectSecond({ signal })
         stage = 'sending'
         try {
           // Without the limit, each start would leave a waiting server process while commits hang.
           const limit = `set_config('lock_timeout', '${Math.ceil(connectMs)}', true)`
-          const [other] = await aside.query(`${askPid}, ${limit}, pg_notify('${channel}', '${payload}')`)
+          const [other] = await second.query(`${askPid}, ${limit}, pg_notify('${channel}', '${payload}')`)
           stage = 'sent'
           // Both connections reach the same server process, so a pooler shares it between them.
           if (own?.['pid'] === other?.['pid']) resolve(false)
         } finally {
-          await aside.close()
+          await second.close()
         }
       }
       send().catch((error: unknown) => {

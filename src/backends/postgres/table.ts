@@ -79,8 +79,8 @@ export class PostgresTable implements ElectionTable {
 
   async prepare(o: Call): Promise<boolean> {
     const features = await this.#setup.features(o)
-    const notices = features.notices && !this.#link.isListenRefused
-    this.#statements = statementsFor(this.#prefix, { ...features, notices })
+    const notifies = features.notices && !this.#link.isListenRefused
+    this.#statements = statementsFor(this.#prefix, { ...features, notices: notifies })
     return this.#setup.find(o)
   }
 
@@ -98,7 +98,7 @@ export class PostgresTable implements ElectionTable {
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
-    await this.#ask('join', [candidateId, id, forMs, leaseMs], { ...o, vital: 'join' })
+    await this.#query('join', [candidateId, id, forMs, leaseMs], { ...o, vital: 'join' })
   }
 
   async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
@@ -117,7 +117,7 @@ export class PostgresTable implements ElectionTable {
 
   async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
     const wasLocked = this.#link.locked.delete(id) && this.#link.keepsLocks
-    await this.#ask('leave', [id, expiresAtUs], o)
+    await this.#query('leave', [id, expiresAtUs], o)
     // The connection may outlive many sessions, and the server has room for only some thousand locks.
     if (wasLocked) await this.#sql.ask(UNLOCK, [id], o)
   }
@@ -128,44 +128,44 @@ export class PostgresTable implements ElectionTable {
 
   async free(session: string, releases: readonly Release[], o: Call): Promise<readonly string[]> {
     const values = [session, json(releases)]
-    const freed = await this.#ask('free', values, preparedIfFew(releases, o))
+    const freed = await this.#query('free', values, preparedIfFew(releases, o))
     // New guarded transactions can overtake a waiting release and keep its row locked forever, so record the
     // resignation.
     if (freed.length < releases.length) {
-      await this.#ask('resigned', values, o)
+      await this.#query('resigned', values, o)
       await this.#frozen.end(releases, session, o)
     }
     return freed.map((row) => row['name'] as string)
   }
 
   async publish({ name, token, session, metadata }: RowContent, o: Call): Promise<boolean> {
-    return (await this.#ask('publish', [name, token, session, metadata], o)).length > 0
+    return (await this.#query('publish', [name, token, session, metadata], o)).length > 0
   }
 
   async swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]> {
     const byName = (side: 'from' | 'to'): string =>
       JSON.stringify(Object.fromEntries(swaps.map((swap) => [swap.name, swap[side]])))
-    const written = await this.#ask('swap', [byName('to'), byName('from')], preparedIfFew(swaps, o))
+    const written = await this.#query('swap', [byName('to'), byName('from')], preparedIfFew(swaps, o))
     return written.flatMap((row) => (isTrue(row['has_matched']) ? [row['name'] as string] : []))
   }
 
   async put(rows: readonly RowContent[], o: Call): Promise<void> {
-    await this.#ask('put', [json(rows)], o)
+    await this.#query('put', [json(rows)], o)
   }
 
   async remove(rows: readonly RowVersion[], o: Call): Promise<void> {
-    await this.#ask('remove', [json(rows.map(({ name, token }) => ({ name, token })))], o)
+    await this.#query('remove', [json(rows.map(({ name, token }) => ({ name, token })))], o)
   }
 
   async list(
     { cursor = '', namePrefix = '', session = '', vacantBelow = 0n }: PageRequest,
     o: Call,
   ): Promise<Page> {
-    return pageOf(await this.#ask('list', [cursor, namePrefix, session, vacantBelow], o))
+    return pageOf(await this.#query('list', [cursor, namePrefix, session, vacantBelow], o))
   }
 
   async purge(beforeUs: number, o: Call): Promise<void> {
-    await this.#ask('purge', [Math.floor(beforeUs)], o)
+    await this.#query('purge', [Math.floor(beforeUs)], o)
   }
 
   async prove(session: string, o: Call): Promise<void> {
@@ -189,11 +189,11 @@ export class PostgresTable implements ElectionTable {
     const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
     if (statement !== 'read') values.push(session?.id, fromUs, forMs)
     if (statement === 'bid') values.push(json(bids))
-    return this.#ask(statement, values, { ...o, prepare, vital: purpose === 'bid' ? undefined : purpose })
+    return this.#query(statement, values, { ...o, prepare, vital: purpose === 'bid' ? undefined : purpose })
   }
 
   /** Dropped tables behave like empty ones. The next `sync` ends the session, and a new one creates them again. */
-  async #ask(name: keyof Statements, values: readonly unknown[], o: SqlCall): Promise<readonly Row[]> {
+  async #query(name: keyof Statements, values: readonly unknown[], o: SqlCall): Promise<readonly Row[]> {
     return (await this.#sql.unlessMissing(this.#sql.ask(this.#statements[name], values, o))) ?? []
   }
 

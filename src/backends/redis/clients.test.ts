@@ -81,8 +81,8 @@ it.each([
   const [lost, { signal }] = [vi.fn(), new AbortController()]
   const database = { evalSha: vi.fn(), duplicate }
   const opening = connect({ database, channel: 'c', signal, heard: vi.fn(), warn: vi.fn(), lost })
-  const said = (error: unknown): string => messageOf(failureOf(error, 'mandate'))
-  expect(await opening.then(() => 'open', said)).toMatch(outcome)
+  const output = (error: unknown): string => messageOf(failureOf(error, 'mandate'))
+  expect(await opening.then(() => 'open', output)).toMatch(outcome)
   expect(lost).not.toHaveBeenCalled()
 })
 

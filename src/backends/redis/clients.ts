@@ -125,7 +125,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     const client = isUrlSource(database) ? await urlFrom(database) : database
     const isIoRedis = typeof client === 'string' || 'defineCommand' in client
     const over = await (isIoRedis ? overIoRedis(client, open, attempt) : overNodeRedis(client, open, attempt))
-    const { run, runHash, command, isSubscribed, ears, others = [], hasMoved } = over
+    const { run, runHash, command, isSubscribed, ears: subscriber, others = [], hasMoved } = over
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
@@ -140,7 +140,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
         throw new Error('the cluster still names a master that is gone, or moves the keys')
       throw error
     }
-    const check = checkOf(ears, lost)
+    const check = checkOf(subscriber, lost)
     const answered = ([answer]: readonly unknown[]): unknown => {
       // Reconnect, because the former master forwards notices only until it is removed from the cluster.
       if (hasMoved()) lost()
@@ -174,7 +174,7 @@ const CHECK_MS = 5000
  * Checks the subscriber connection with PING, because a proxy may drop an idle connection without telling either side.
  * Pass each reply on the command connection through the returned function. A refused PING counts as answered.
  */
-export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answer: T) => T {
+export function checkOf(subscriber: Pick<Client, 'ping'>, lost: () => void): <T>(answer: T) => T {
   let askedMs = performance.now()
   let isAnswered = true
   const answered = (): void => void (isAnswered = true)
@@ -183,7 +183,7 @@ export function checkOf(ears: Pick<Client, 'ping'>, lost: () => void): <T>(answe
   return (answer) => {
     if (performance.now() - askedMs < CHECK_MS) return answer
     askedMs = performance.now()
-    if (isAnswered) ears.ping().then(answered, refused)
+    if (isAnswered) subscriber.ping().then(answered, refused)
     else lost()
     isAnswered = false
     return answer
@@ -269,18 +269,18 @@ async function overIoRedis(
   const node = masters.find(({ options }) => `${options?.host}:${options?.port}` === owner) ?? masters[0]
   // The second lookup comes after the subscription, so it reveals a failover that ended before it.
   await contact.confirm()
-  const ears = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
+  const subscriber = await open((node ?? commands).duplicate({ ...own, failoverDetector: false }))
   if (
     sentinelCount(commands) > 0 &&
     commands.options?.role === 'master' &&
-    dialledBy(ears) !== dialledBy(commands)
+    dialledBy(subscriber) !== dialledBy(commands)
   )
     throw new Error('the sentinels have named another master in the meantime')
-  ears.on('message', (_channel: string, election: string) => heard(election))
-  const isSubscribed = await hasSubscribed(ears.subscribe(channel))
+  subscriber.on('message', (_channel: string, election: string) => heard(election))
+  const isSubscribed = await hasSubscribed(subscriber.subscribe(channel))
   const hasMoved = (): boolean => ownerNow() !== owner
   return {
-    ears,
+    ears: subscriber,
     hasMoved,
     isSubscribed,
     command: (...words) => (node ?? commands).call(...words),
@@ -294,8 +294,8 @@ async function overIoRedis(
  * process. Nothing is hidden, because the request that follows ASKING then fails too.
  */
 function ignoreFailedAsking(node: { asking(): Promise<unknown> }): void {
-  const asking = node.asking.bind(node)
-  node.asking = () => asking().catch(() => undefined)
+  const requesting = node.asking.bind(node)
+  node.asking = () => requesting().catch(() => undefined)
 }
 
 async function overNodeRedis(
@@ -331,8 +331,8 @@ async function overNodeRedis(
   if (commands.slots !== undefined && owner === undefined)
     throw new Error('a root node knows no master for the keys: perhaps it was removed from the cluster')
   const node = owner === undefined ? commands : await clientOfNode(commands, owner)
-  const ears = await open((node ?? commands).duplicate())
-  const isSubscribed = await hasSubscribed(ears.subscribe(channel, heard))
+  const subscriber = await open((node ?? commands).duplicate())
+  const isSubscribed = await hasSubscribed(subscriber.subscribe(channel, heard))
   // The application may have configured its client to return buffers.
   const plain = commands.withTypeMapping?.({}) ?? commands
   const hasMoved = (): boolean => ownerNow()?.id !== owner?.id
@@ -346,7 +346,7 @@ async function overNodeRedis(
         ? commands.sendCommand(keys[0], false, [name, script, String(keys.length), ...keys, ...args])
         : plain[name](script, { keys, arguments: args })
   return {
-    ears,
+    ears: subscriber,
     others,
     hasMoved,
     isSubscribed,

@@ -36,7 +36,7 @@ export class SentinelContact {
   readonly #listeners = new Set<Listener>()
   readonly #subscribed = new Set<Listener>()
   /** For each listener, why its answers prove nothing. A sentinel does not repeat the notices that were missed. */
-  readonly #doubts = new Map<Listener, string>()
+  readonly #failoverSigns = new Map<Listener, string>()
   /** The time at which an interrupted listener subscribed again. */
   readonly #returnedAt = new Map<Listener, number>()
   /** At most one PING is in flight to each sentinel, so that nothing piles up at an unresponsive one. */
@@ -54,7 +54,7 @@ export class SentinelContact {
     // A sentinel that comes back triggers no lookup, because it may still name a former master.
     const subscribed = (): void => {
       if (hasPromoted) return
-      if (this.#doubts.has(listener)) this.#returnedAt.set(listener, performance.now())
+      if (this.#failoverSigns.has(listener)) this.#returnedAt.set(listener, performance.now())
       else this.#subscribed.add(listener)
     }
     return {
@@ -65,12 +65,12 @@ export class SentinelContact {
           return subscribed()
         }
         if (isRedisError(error, 'wrong-login')) this.#warnOnce(UNAUTHORIZED)
-        this.#doubt(listener, 'the contact was interrupted')
+        this.#suspectFailover(listener, 'the contact was interrupted')
       },
       // It is too early to look up the master, because the other sentinels may still name the old one.
       promoted: () => {
         hasPromoted = true
-        this.#doubt(listener, 'a replica was promoted')
+        this.#suspectFailover(listener, 'a replica was promoted')
       },
     }
   }
@@ -89,8 +89,8 @@ export class SentinelContact {
     this.#reject('the connection was closed')
   }
 
-  #doubt(listener: Listener, reason: string): void {
-    this.#doubts.set(listener, reason)
+  #suspectFailover(listener: Listener, reason: string): void {
+    this.#failoverSigns.set(listener, reason)
     this.#returnedAt.delete(listener)
     if (this.#subscribed.delete(listener) && this.#subscribed.size === 0) this.#events.lost()
   }
@@ -99,7 +99,7 @@ export class SentinelContact {
     this.#asked.add(listener)
     const askedAt = performance.now()
     const refusal = await listener.ping().then(() => undefined, messageOf)
-    const failure = this.#doubts.get(listener) ?? refusal
+    const failure = this.#failoverSigns.get(listener) ?? refusal
     this.#asked.delete(listener)
     // A refusal of the command is an answer, too.
     if (failure === undefined || isRedisError(failure, 'no-permission', 'unknown-command'))
@@ -119,7 +119,7 @@ export class SentinelContact {
     for (const [listener, returnedAt] of this.#returnedAt) {
       if (askedAt - returnedAt < SPREAD_MS) continue
       this.#returnedAt.delete(listener)
-      this.#doubts.delete(listener)
+      this.#failoverSigns.delete(listener)
       this.#subscribed.add(listener)
     }
   }

@@ -55,7 +55,8 @@ export function dialledBy(redis: object): string {
 const KEEP_ALIVE_MS = 10_000
 
 /** `+promoted-slave` has the form `slave … @ NAME HOST PORT`. `+switch-master` has no `@`. */
-const isPromotion = (notice: string, name: string | undefined): boolean => notice.includes(` @ ${name} `)
+const isPromotion = (notification: string, name: string | undefined): boolean =>
+  notification.includes(` @ ${name} `)
 
 /**
  * Subscribes again, because `ioredis` hides a refusal of its own subscription and gives up on a sentinel that starts
@@ -130,7 +131,7 @@ export function listenToSentinels(
   // This is the class of the application's own copy of the package, which an import might not find.
   // Its `create` would build another class with all commands for each client, which blocks the event loop.
   const Client = master.constructor as new (options: object) => Subscriber
-  const switched = (notice: string): void => void (notice.startsWith(`${name} `) && lost())
+  const switched = (notification: string): void => void (notification.startsWith(`${name} `) && lost())
   return sentinelRootNodes.map((node) => {
     const listed = `${node.host}:${node.port}`
     const mapped = typeof nodeAddressMap === 'function' ? nodeAddressMap(listed) : nodeAddressMap[listed]

@@ -170,13 +170,13 @@ export class RedisTable implements ElectionTable {
   }
 
   async #open(database: RedisDatabase, o: Call & { readonly lost: () => void }): Promise<Open> {
-    const { env, notices } = this.#options
-    const heard = (notice: string): void => notices.received(notice)
+    const { env, notices: notifier } = this.#options
+    const heard = (notification: string): void => notifier.received(notification)
     const warn = (error: Error): void => env.report({ during: 'connecting to Redis', error })
     const connection = await connect({ ...o, database, channel: this.#channel, heard, warn })
     try {
       const features = await settledOrAborted(featuresOf(connection, this.#keys([]), this.#channel), o.signal)
-      notices.arrive = connection.isSubscribed && features.canPublish
+      notifier.arrive = connection.isSubscribed && features.canPublish
       if (features.eviction?.startsWith('allkeys') === true && !this.#hasWarned) {
         this.#hasWarned = true
         const message = `its maxmemory-policy is ${features.eviction}, so it drops elections and job records when memory is full. Set noeviction or volatile-lru`

@@ -22,11 +22,11 @@ it('a connection that breaks while its session closes has no effect on the next 
     },
     silenceMs: 1000,
   })
-  const observe = (told: string[]) =>
+  const observe = (reported: string[]) =>
     observers.observe('x', {
-      led: () => told.push('led'),
-      vacant: () => told.push('vacant'),
-      unknown: () => told.push('unknown'),
+      led: () => reported.push('led'),
+      vacant: () => reported.push('vacant'),
+      unknown: () => reported.push('unknown'),
     })
   const first: string[] = []
   const reader = observe(first)

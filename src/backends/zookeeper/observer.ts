@@ -10,16 +10,16 @@ import type { BackendEnv, LeaderRecord, Metadata, ObserveEvents } from '../../co
 import type { ClientEvents, ZooKeeperClient } from '../../clients/zookeeper/client.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { endError, refusalOf } from '../../clients/zookeeper/refusals.ts'
-import { LeaderNews } from '../../runtime/leader-updates.ts'
+import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import { dialectAmong, tagOf, type Dialect } from './dialects.ts'
 import { strayText } from './stray-node.ts'
 
 /** Reads one election for one observer. */
 class Observation {
   readonly #election: string
-  readonly #news: LeaderNews
+  readonly #updates: LeaderUpdates
   readonly #host: ZooKeeperObservers
-  #isLooking = false
+  #isPolling = false
   #isOutdated = false
   #isClosed = false
   #retry: Timer | undefined
@@ -27,7 +27,7 @@ class Observation {
 
   constructor(election: string, on: ObserveEvents, host: ZooKeeperObservers) {
     this.#election = election
-    this.#news = new LeaderNews(on)
+    this.#updates = new LeaderUpdates(on)
     this.#host = host
   }
 
@@ -39,21 +39,21 @@ class Observation {
 
   /** Contact is lost, so the last state may be outdated. */
   lost(cause: unknown): void {
-    this.#news.unknown(cause)
+    this.#updates.unknown(cause)
   }
 
   /** Reads the election, one read at a time. A change during a read triggers another. */
   readonly look = (): void => {
     this.#isOutdated = true
-    if (this.#isLooking) return
-    this.#isLooking = true
-    void this.#lookWhileOutdated().finally(() => {
-      this.#isLooking = false
+    if (this.#isPolling) return
+    this.#isPolling = true
+    void this.#pollWhileOutdated().finally(() => {
+      this.#isPolling = false
       if (this.#isOutdated && !this.#isClosed) this.look()
     })
   }
 
-  async #lookWhileOutdated(): Promise<void> {
+  async #pollWhileOutdated(): Promise<void> {
     for (let { client } = this.#host; this.#isOutdated && !this.#isClosed; { client } = this.#host) {
       this.#isOutdated = false
       this.#retry?.cancel()
@@ -61,8 +61,8 @@ class Observation {
       try {
         const leader = await this.#read(client)
         if (client.end !== undefined) return
-        if (leader === undefined) this.#news.vacant()
-        else this.#news.led(leader)
+        if (leader === undefined) this.#updates.vacant()
+        else this.#updates.led(leader)
       } catch (error) {
         if (client.end !== undefined) return
         // The election changed during the read, or the connection broke.

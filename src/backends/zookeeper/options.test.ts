@@ -88,8 +88,8 @@ describe('a ticket', () => {
 })
 
 it('warns about credentials that end in a line break', async () => {
-  const told: string[] = []
-  const logger = { info: () => undefined, warn: (line: string) => void told.push(line) }
+  const reported: string[] = []
+  const logger = { info: () => undefined, warn: (line: string) => void reported.push(line) }
   const backend = zookeeper({
     servers: ['127.0.0.1:1'],
     auth: 'u:hunter2\n',
@@ -99,5 +99,5 @@ it('warns about credentials that end in a line break', async () => {
   })
   await backend.start().catch(() => undefined)
   await backend.close()
-  expect(told[0]).toMatch(/^(?!.*hunter2).*has a line break or a space at one end/)
+  expect(reported[0]).toMatch(/^(?!.*hunter2).*has a line break or a space at one end/)
 })

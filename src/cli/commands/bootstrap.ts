@@ -22,7 +22,7 @@ import { isEmbedded } from '../../url/description.ts'
 import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../config/config.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 
 const LIMIT_MS = 10_000
 const PAUSE_MS = 500
@@ -43,7 +43,7 @@ export async function bootstrap(context: CommandContext): Promise<number> {
     const seen = replicas.map(({ address, replica: { id } }) => ({ id, address }))
     printJson('bootstrap', version, { ...result, replicas: seen })
   } else if (founded) print(`bootstrapped the cluster of ${members?.join(', ')}`)
-  if (problem !== null) tell(problem)
+  if (problem !== null) printNotice(problem)
   return founded ? exitCode.done : exitCode.negative
 }
 
@@ -60,11 +60,11 @@ export async function found(
   const clock = systemClock()
   const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
   const lookUp = lookUpOf(description.discover)
-  const look = async () => {
-    const asking = { connector, clock, question: { proposal: null, bootstrap: false } }
-    return askReplicas(await lookUp(), asking)
+  const poll = async () => {
+    const options = { connector, clock, question: { proposal: null, bootstrap: false } }
+    return askReplicas(await lookUp(), options)
   }
-  const view = await look()
+  const view = await poll()
   const replicas = replicasIn(view)
   const not = (problem: string, members: readonly string[] | null = null) => {
     return { founded: false, members, problem, replicas }
@@ -90,12 +90,14 @@ export async function found(
   let seen = replicas
   for (const since = clock.monotonicMs(); clock.monotonicMs() - since < LIMIT_MS + waitMs;) {
     await pause(PAUSE_MS)
-    seen = replicasIn(await look())
+    seen = replicasIn(await poll())
     const [plan] = plansIn(seen)
     if (plan !== undefined) return { founded: true, members: idsOf(plan), problem: null, replicas }
     const planned = Math.max(0, ...seen.map(({ replica }) => replica.plan?.waitMs ?? 0))
     if (planned > Math.max(waitMs, LIMIT_MS))
-      tell(`the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases have expired`)
+      printNotice(
+        `the cluster begins in about ${Math.ceil(planned / 1000)} s, when all earlier leases have expired`,
+      )
     waitMs = Math.max(waitMs, planned)
   }
   const unable = seen.flatMap(({ replica }) => (replica.isStopping === true ? replica.id : []))

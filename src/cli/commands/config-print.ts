@@ -11,7 +11,7 @@ import { hidden, hideSecrets, isSecretName, secretVariables } from '../../input/
 import { settingKeys, settings } from '../config/settings.ts'
 import type { FileSetting } from '../config/setting.ts'
 import type { SettingKey } from '../config/settings.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { printableUrl } from '../../input/database-url.ts'
 import type { Source } from '../config/read-settings.ts'
@@ -28,7 +28,7 @@ export async function configPrint(context: CommandContext): Promise<number> {
   const rows = rowsOf(resolved, context.env)
   const { value: backend } = resolved.backend
   if (backend !== undefined)
-    for (const warning of backendKind(backend)?.warnings?.(backend) ?? []) tell(warning)
+    for (const warning of backendKind(backend)?.warnings?.(backend) ?? []) printNotice(warning)
   if (wantsJson(context)) printJson('config print', version, { settings: rows })
   else
     print(

@@ -20,7 +20,7 @@ import { resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { Interrupted, interruption } from '../terminal/interruption.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { drainSettings } from '../operator/settings.ts'
 
 const PAUSE_MS = 100
@@ -36,16 +36,16 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
   withRights(folder, () => drainMachine(folder))
   const closed = closedParents(folder)
   if (closed.length > 0)
-    tell(
+    printNotice(
       `candidates of other users may keep leading, because they cannot enter ${closed.join(', ')}: chmod o+x`,
     )
   const left = await untilNothingLeads(folder, waitMs, signal)
   if (left instanceof Interrupted) {
-    tell(`${left.message}: this machine stays drained until \`mandate undrain\``)
+    printNotice(`${left.message}: this machine stays drained until \`mandate undrain\``)
     return left.exitCode
   }
   if (left === 'undrained') {
-    tell('`mandate undrain` was called meanwhile: the candidates of this machine may lead again')
+    printNotice('`mandate undrain` was called meanwhile: the candidates of this machine may lead again')
     return exitCode.notElected
   }
   const elections = left.flatMap((process) => process.elections)
@@ -58,7 +58,7 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
     })
   if (left.length > 0) {
     const where = left.map(({ pid, host }) => `process ${pid} on ${host}`).join(', ')
-    tell(
+    printNotice(
       `after ${formatDuration(waitMs)} this machine still leads ${elections.join(', ') || 'something'} (${where})`,
     )
     return exitCode.notElected

@@ -8,14 +8,14 @@ import { printable } from '../../input/control-characters.ts'
 import { checkElectionName } from '../config/election-name.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import {
-  answerLimitOf,
+  requestTimeoutOf,
   askedServers,
   readState,
   leaderJson,
   openReader,
   silence,
 } from '../diagnosis/read-only-backend.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 
 export async function leader(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
@@ -24,14 +24,14 @@ export async function leader(context: CommandContext): Promise<number> {
   const election = createElection({ name, backend })
   try {
     const servers = await askedServers(context)
-    const state = await readState(election, backend, AbortSignal.timeout(answerLimitOf(backend))).catch(
+    const state = await readState(election, backend, AbortSignal.timeout(requestTimeoutOf(backend))).catch(
       (error: unknown) =>
-        ({ type: 'unknown', cause: silence(error, answerLimitOf(backend), servers) }) as const,
+        ({ type: 'unknown', cause: silence(error, requestTimeoutOf(backend), servers) }) as const,
     )
     if (state.type === 'unknown') throw unreachable(name, state.cause)
     const found = state.type === 'led' ? leaderJson(state.leader) : null
     if (wantsJson(context)) printJson('leader', version, { at: Date.now(), election: name, leader: found })
-    else if (found === null) tell(`nobody leads '${name}'`)
+    else if (found === null) printNotice(`nobody leads '${name}'`)
     else print(printable(found.id))
     return found === null ? exitCode.negative : exitCode.done
   } finally {

@@ -17,7 +17,7 @@ import { exitCode, UsageError } from '../terminal/exit-codes.ts'
 import { statusOf } from '../diagnosis/peer-lists.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { backendType, openReader } from '../diagnosis/read-only-backend.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { operatorSettings } from '../operator/settings.ts'
 
@@ -40,7 +40,7 @@ export async function members(context: CommandContext): Promise<number> {
     const before = await statusOf(backend, {})
     if (change === undefined) return report(backend, before, wantsJson(context))
     if (!(await isDone(backend, change, waitMs))) {
-      tell(`not done within ${formatDuration(waitMs)}: ${nextStep(await statusOf(backend, {}))}`)
+      printNotice(`not done within ${formatDuration(waitMs)}: ${nextStep(await statusOf(backend, {}))}`)
       return exitCode.notElected
     }
     report(backend, await statusOf(backend, {}), wantsJson(context))
@@ -52,7 +52,7 @@ export async function members(context: CommandContext): Promise<number> {
       Object.fromEntries(voters),
       storeFlags(context),
     ))
-      tell(line)
+      printNotice(line)
     // The change is decided, even if the Raft leader has just handed over.
     return exitCode.done
   } finally {
@@ -214,7 +214,7 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
       `\nto start a process with another list of peers, add ?cluster=${clusterId} to its URL (with & after other parameters)`,
     )
   if (quorum) return exitCode.done
-  tell(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
+  printNotice(missingQuorum(view, backend.engine === 'raft') ?? 'no peer answers')
   return best === undefined ? exitCode.unreachable : exitCode.negative
 }
 

@@ -30,9 +30,9 @@ export async function observe(context: CommandContext): Promise<number> {
   const stop = stopper()
   const backend = await openReader(context, Infinity)
   const election = createElection({ name, backend })
-  let told = false
-  const tell = (type: Line['type'], leader: LeaderJson | null, reason: string | null): void => {
-    told = true
+  let hasPrinted = false
+  const printEvent = (type: Line['type'], leader: LeaderJson | null, reason: string | null): void => {
+    hasPrinted = true
     const line: Line = { at: Date.now(), type, election: name, leader, reason }
     // The output is NDJSON, unless it goes to a terminal and --json is not set.
     const pretty = !wantsJson(context) && isatty(1)
@@ -40,12 +40,12 @@ export async function observe(context: CommandContext): Promise<number> {
     if (result === 'closed') stop.abort()
   }
   const first = setTimeout(() => {
-    if (!told) tell('unknown', null, 'no answer yet')
+    if (!hasPrinted) printEvent('unknown', null, 'no answer yet')
   }, firstLineAfterMs)
   try {
     for await (const state of election.observe({ signal: stop.signal })) {
       const reason = state.type === 'unknown' ? readable(state.cause) : null
-      tell(state.type, state.type === 'led' ? leaderJson(state.leader) : null, reason)
+      printEvent(state.type, state.type === 'led' ? leaderJson(state.leader) : null, reason)
     }
   } catch (error) {
     if (!stop.signal.aborted) throw error

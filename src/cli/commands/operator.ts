@@ -5,7 +5,7 @@
 import type { CommandAction, CommandContext } from '../config/command.ts'
 import { wantsJson } from '../config/config.ts'
 import { backendType, openReader } from '../diagnosis/read-only-backend.ts'
-import { tell } from '../terminal/streams.ts'
+import { printNotice } from '../terminal/streams.ts'
 import { checkSupport } from '../operator/check-support.ts'
 import { handOver } from '../operator/hand-over.ts'
 import { report } from '../operator/report.ts'
@@ -20,7 +20,7 @@ async function run(name: OperatorCommand['command'], context: CommandContext): P
   const backend = await openReader(context)
   try {
     checkSupport(name, backend, await backendType(context))
-    const result = await handOver(command, backend, tell)
+    const result = await handOver(command, backend, printNotice)
     return report(command, result, wantsJson(context))
   } finally {
     await backend.close()

@@ -14,7 +14,7 @@ import { pitfallsOf } from '../config/pitfalls.ts'
 import { hasStatus, watchQuorum } from '../diagnosis/quorum-watch.ts'
 import { readable } from '../terminal/error-text.ts'
 import { reportSparingly } from '../diagnosis/throttled-report.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
 import { orAborted } from '../../waiting/abort.ts'
 import { backendFrom } from '../../url/backend-from.ts'
@@ -23,11 +23,11 @@ export async function peer(context: CommandContext): Promise<number> {
   const resolved = await resolveConfig(context)
   const description = requireBackend(resolved)
   const identity = identityOf(description)
-  const access = httpAccessIfAsked(resolved, context, tell)
+  const access = httpAccessIfAsked(resolved, context, printNotice)
   const stopped = untilStopped()
   const health = new PeerHealth(identity.id, identity.expect)
   const dashboard = new ClusterOverview()
-  const report = reportSparingly(tell)
+  const report = reportSparingly(printNotice)
   const failure = new AbortController()
   const backend = await backendFrom(description, {
     onBackgroundFailure: (each) => {
@@ -35,11 +35,11 @@ export async function peer(context: CommandContext): Promise<number> {
       if (each.stopped === true) failure.abort(each.error)
       else report(each)
     },
-    warn: tell,
+    warn: printNotice,
     leaseMs: resolved.lease.value,
     onlyVotes: true,
   })
-  for (const text of pitfallsOf(description)) tell(text)
+  for (const text of pitfallsOf(description)) printNotice(text)
   const server =
     access &&
     (await startHttp(access, {
@@ -50,7 +50,7 @@ export async function peer(context: CommandContext): Promise<number> {
       metrics: () => health.metrics(),
       overview: () => dashboard.overview,
       operated: { backend, election: null },
-      failed: (error) => tell(`http: ${readable(error)}`),
+      failed: (error) => printNotice(`http: ${readable(error)}`),
     }))
   try {
     await backend.start()
@@ -59,10 +59,10 @@ export async function peer(context: CommandContext): Promise<number> {
       else print(readyLine(identity, server?.url))
     } catch (error) {
       // A full disk for the log output must not take a voter out of the cluster.
-      tell(readable(error))
+      printNotice(readable(error))
     }
     const watch = hasStatus(backend)
-      ? watchQuorum(backend, tell, undefined, (view) => {
+      ? watchQuorum(backend, printNotice, undefined, (view) => {
           health.update(view)
           if (access !== undefined) dashboard.update(backend, view)
           server?.refresh()

@@ -8,7 +8,7 @@ import { exitCode } from '../terminal/exit-codes.ts'
 import { startHttpServer, type Answer } from '../http/http-server.ts'
 import { readPageFiles } from '../http/page-files.ts'
 import { playgroundAddress } from './playground-address.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { untilStopped } from '../terminal/until-stopped.ts'
 import { playgroundSettings } from './tool-settings.ts'
 
@@ -35,7 +35,7 @@ export async function playground(context: CommandContext): Promise<number> {
     {
       flag: 'port',
       answer: ({ url = '/' }) => answers.get(url.replace(/\?.*/, '')) ?? notFound,
-      failed: (error) => tell(error.message),
+      failed: (error) => printNotice(error.message),
     },
   )
   const url = `${server.url}/`

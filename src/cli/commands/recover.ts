@@ -17,7 +17,7 @@ import { exitCode } from '../terminal/exit-codes.ts'
 import { engineOf, idOf, statusOf, type Listed } from '../diagnosis/peer-lists.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
 import { readerOf } from '../diagnosis/read-only-backend.ts'
-import { printJson, tell } from '../terminal/streams.ts'
+import { printJson, printNotice } from '../terminal/streams.ts'
 import { isBlank } from '../../embedded/cluster/wire/peer-problem.ts'
 import { recoverSettings } from '../operator/settings.ts'
 
@@ -46,7 +46,7 @@ async function recoverWith(
     const left = answers.map(({ peer }) => peer)
     const end = (recovered: boolean, text: string, code: number = exitCode.negative): number => {
       if (wantsJson(context)) printJson('recover', version, { recovered, lost, left })
-      tell(text)
+      printNotice(text)
       return code
     }
     if (noCluster !== undefined)
@@ -67,8 +67,8 @@ async function recoverWith(
     const loss = `${lost.join(' and ')} ${lost.length === 1 ? 'is' : 'are'} given up`
     const more = description.discover === undefined ? tooFewLeft(description, lost) : ''
     // Show why each peer counts as lost, because one that refuses this process or has no data is still running.
-    for (const outage of outages(silent)) tell(outage)
-    if (!isConfirmed && lostMajority !== undefined) tell(lostMajority)
+    for (const outage of outages(silent)) printNotice(outage)
+    if (!isConfirmed && lostMajority !== undefined) printNotice(lostMajority)
     if (!isConfirmed)
       return end(
         false,
@@ -76,12 +76,12 @@ async function recoverWith(
       )
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
-    const question = { proposal: null, bootstrap: false, recover: true }
-    const asking = { connector, clock, question, engine: engineOf(backend) }
+    const request = { proposal: null, bootstrap: false, recover: true }
+    const options = { connector, clock, question: request, engine: engineOf(backend) }
     const giveUp = (peers: readonly string[]) =>
-      Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', asking)))
+      Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', options)))
     await giveUp(left)
-    tell(`waiting up to ${LIMIT_MS / 1000} s for the others to bootstrap a new cluster`)
+    printNotice(`waiting up to ${LIMIT_MS / 1000} s for the others to bootstrap a new cluster`)
     const founded = `${loss}, and the others have bootstrapped a new cluster`
     for (const limit = clock.monotonicMs() + LIMIT_MS; ;) {
       await pause(PAUSE_MS)
@@ -93,13 +93,13 @@ async function recoverWith(
         if (result.replicas.some(({ replica }) => replica.hasLeader === true))
           return end(true, founded, exitCode.done)
         // Non-voting replicas are waiting for the lost voters too, so they get the same order.
-        await Promise.all(result.replicas.map(({ address }) => orderReplica(address, asking)))
+        await Promise.all(result.replicas.map(({ address }) => orderReplica(address, options)))
         if (isLast) return end(true, `${loss}. ${result.problem}`)
         continue
       }
       const view = await statusOf(backend, {})
       if (view.answers.some(({ quorum }) => quorum)) {
-        tellOfAbsent(view, lost, description.type === 'raft', storeFlags(context))
+        reportAbsent(view, lost, description.type === 'raft', storeFlags(context))
         return end(true, founded, exitCode.done)
       }
       const next = `The others will start a new cluster once a majority of the initial peers runs: see \`mandate status\``
@@ -117,7 +117,7 @@ async function recoverWith(
 /**
  * Says what to do about abandoned peers. Those that have already restarted are skipped, so that their new data is kept.
  */
-function tellOfAbsent(
+function reportAbsent(
   { silent }: ClusterView,
   lost: readonly string[],
   canRemove: boolean,
@@ -128,7 +128,7 @@ function tellOfAbsent(
     .map(({ peer }) => peer)
   if (absent.length === 0) return
   const remove = canRemove ? `, or run: ${withFlags(mandateCommand('members remove', absent), flags)}` : ''
-  tell(
+  printNotice(
     `the list of peers still has ${absent.join(' and ')}: start ${absent.length === 1 ? 'it' : 'each'} with an empty directory${remove}`,
   )
 }

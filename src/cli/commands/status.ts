@@ -20,7 +20,7 @@ import { missingQuorum } from '../../embedded/drivers/embedded/missing-quorum.ts
 import { statusOf } from '../diagnosis/peer-lists.ts'
 import { readable } from '../terminal/error-text.ts'
 import {
-  answerLimitOf,
+  requestTimeoutOf,
   askedServers,
   backendType,
   leaderJson,
@@ -39,7 +39,7 @@ import {
 } from '../diagnosis/store-reader.ts'
 import { statusText, troubleOf } from '../diagnosis/status-text.ts'
 import type { StatusFindings } from '../diagnosis/status-text.ts'
-import { print, printJson, tell } from '../terminal/streams.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
 import { kindOf } from '../../errors.ts'
 import { statusSettings } from '../operator/settings.ts'
 
@@ -54,8 +54,8 @@ export async function status(given: CommandContext): Promise<number> {
   try {
     if (isCheck && name === undefined && !canList(backend))
       throw new UsageError('This backend cannot list its elections, so --check needs a name.')
-    const look = (): Promise<Found> => lookAt(context, backend, name)
-    const found = waitMs === undefined ? await look() : await lookUntilComplete(look, waitMs)
+    const poll = (): Promise<Found> => readStatus(context, backend, name)
+    const found = waitMs === undefined ? await poll() : await pollUntilComplete(poll, waitMs)
     const { noQuorum } = found
     const { report, findings } = await completed(found, backend, name)
     const flags = storeFlags(context)
@@ -65,23 +65,23 @@ export async function status(given: CommandContext): Promise<number> {
     // The table already shows each peer's reason in its PROBLEM column.
     const isShown =
       !wantsJson(context) && report.cluster?.peers.some(({ problem }) => problem !== null) === true
-    if (noQuorum !== undefined && !isShown) tell(noQuorum)
+    if (noQuorum !== undefined && !isShown) printNotice(noQuorum)
     if (found.isCut === true)
-      tell('the list of elections is truncated: use `mandate status NAME` to see one that is missing')
-    tellIfDrained(context)
+      printNotice('the list of elections is truncated: use `mandate status NAME` to see one that is missing')
+    reportIfDrained(context)
     if (waitMs !== undefined && found.missing.length > 0) {
-      tell(`not complete after ${formatDuration(waitMs)}: ${found.missing.join('; ')}`)
+      printNotice(`not complete after ${formatDuration(waitMs)}: ${found.missing.join('; ')}`)
       return exitCode.notElected
     }
     const rivalry = rivalryIn(report)
     if (rivalry !== undefined) {
-      tell(rivalry)
+      printNotice(rivalry)
       return exitCode.negative
     }
     const refusal = refusalOfCandidates(report)
     if (refusal === undefined)
       return exitCodeFor(report, isCheck && (problems.length > 0 || isEmptyStore(findings)))
-    tell(refusal)
+    printNotice(refusal)
     return exitCode.negative
   } finally {
     await backend.close()
@@ -94,10 +94,10 @@ async function completed(
   backend: Backend<Guarantee>,
   name: string | undefined,
 ): Promise<{ readonly report: StatusReport; readonly findings: StatusFindings }> {
-  let hasTold = false
+  let hasReported = false
   const reader = new StoreReader(backend, () => {
-    if (!hasTold) tell('a Lease looks old: waiting until it is renewed or expires')
-    hasTold = true
+    if (!hasReported) printNotice('a Lease looks old: waiting until it is renewed or expires')
+    hasReported = true
   })
   const read = () =>
     name === undefined
@@ -111,7 +111,7 @@ async function completed(
     first.backend.reachable && first.cluster?.quorum.ok !== false ? read() : NO_WORK,
     Promise.all(first.elections.map(withoutDeadLeader)),
   ])
-  if (work.readFailure !== null) tell(`a part of the store could not be read: ${work.readFailure}`)
+  if (work.readFailure !== null) printNotice(`a part of the store could not be read: ${work.readFailure}`)
   const report = { ...first, elections }
   const readFailure = report.backend.problem ?? work.readFailure
   const findings = { ...report, ...folded(elections, work), name, canList: canList(backend), readFailure }
@@ -129,10 +129,10 @@ function jsonOf(report: StatusReport, { name, spreads, jobs, failures }: StatusF
 }
 
 /** Candidates on a drained machine are in no queue, so the report would not show that they are waiting. */
-function tellIfDrained({ env }: CommandContext): void {
+function reportIfDrained({ env }: CommandContext): void {
   try {
     if (isMachineDrained(drainFolder(env)))
-      tell('this machine is drained, so its candidates wait for `mandate undrain`')
+      printNotice('this machine is drained, so its candidates wait for `mandate undrain`')
   } catch {
     // `mandate doctor` explains why the drain marker cannot be read.
   }
@@ -160,12 +160,12 @@ interface Found {
   readonly missing: readonly string[]
 }
 
-async function lookAt(
+async function readStatus(
   context: CommandContext,
   backend: Backend<Guarantee>,
   name: string | undefined,
 ): Promise<Found> {
-  if (!hasStatus(backend)) return lookAtStore(context, backend, name)
+  if (!hasStatus(backend)) return readStore(context, backend, name)
   const view = await statusOf(backend, { election: name })
   const report = reportOf(backend, view, name, Date.now())
   const noQuorum = missingQuorum(view, backend.engine === 'raft')
@@ -174,14 +174,14 @@ async function lookAt(
 }
 
 /** Reports on stderr what is missing, whenever that changes. */
-async function lookUntilComplete(look: () => Promise<Found>, waitMs: number): Promise<Found> {
+async function pollUntilComplete(poll: () => Promise<Found>, waitMs: number): Promise<Found> {
   const endMs = performance.now() + waitMs
-  for (let told = ''; ;) {
-    const found = await look()
+  for (let lastReported = ''; ;) {
+    const found = await poll()
     const missing = found.missing.join('; ')
     if (missing === '' || performance.now() + pauseMs >= endMs) return found
-    if (missing !== told) tell(`waiting: ${missing}`)
-    told = missing
+    if (missing !== lastReported) printNotice(`waiting: ${missing}`)
+    lastReported = missing
     await pause(pauseMs)
   }
 }
@@ -198,7 +198,7 @@ interface Answer {
   readonly problem?: unknown
 }
 
-async function lookAtStore(
+async function readStore(
   context: CommandContext,
   backend: Backend<Guarantee>,
   name: string | undefined,
@@ -236,7 +236,7 @@ async function listed(
   try {
     return await listedElections(backend, name)
   } catch (error) {
-    const problem = silence(error, answerLimitOf(backend), servers)
+    const problem = silence(error, requestTimeoutOf(backend), servers)
     return { problem, elections: name === undefined ? [] : [bareReport(backend, name, 'unknown')] }
   }
 }
@@ -244,10 +244,10 @@ async function listed(
 /** Checks that the store responds by opening an observer, which is the cheapest request. */
 async function answers(backend: Backend<Guarantee>, type: string, servers: string): Promise<Answer> {
   try {
-    const share = await backend.shareObserver({ signal: AbortSignal.timeout(answerLimitOf(backend)) })
+    const share = await backend.shareObserver({ signal: AbortSignal.timeout(requestTimeoutOf(backend)) })
     await share.leave()
   } catch (error) {
-    return { problem: silence(error, answerLimitOf(backend), servers) }
+    return { problem: silence(error, requestTimeoutOf(backend), servers) }
   }
   if (type !== 'custom' && type !== 'kubernetes') return {}
   // A record store opens an observer without logging in, so read an election too. A refusal of only that election still
@@ -262,10 +262,10 @@ async function answers(backend: Backend<Guarantee>, type: string, servers: strin
 async function plainElection(backend: Backend<Guarantee>, name: string, servers: string): Promise<Answer> {
   const election = createElection({ name, backend })
   const state = await election
-    .current({ signal: AbortSignal.timeout(answerLimitOf(backend)) })
+    .current({ signal: AbortSignal.timeout(requestTimeoutOf(backend)) })
     .catch(
       (error: unknown) =>
-        ({ type: 'unknown', cause: silence(error, answerLimitOf(backend), servers) }) as const,
+        ({ type: 'unknown', cause: silence(error, requestTimeoutOf(backend), servers) }) as const,
     )
   await election.close()
   const leader = state.type === 'led' ? leaderJson(state.leader) : null

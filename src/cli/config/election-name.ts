@@ -23,7 +23,7 @@ export function misleadingName(name = ''): readonly string[] {
   return warning === undefined ? [] : [warning.message]
 }
 
-export function shownName(name: string): string {
+export function formatName(name: string): string {
   return holdsPassword(name) ? hideSecrets(name) : name
 }
 

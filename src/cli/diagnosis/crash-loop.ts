@@ -2,7 +2,7 @@
  * A process that crashes cannot report its own failure, so an observer infers a crash loop from the leaders that it
  * sees come and go. Nothing is stored, which is why `mandate status` cannot know.
  */
-import { SOUND_MS } from '../../election/lead.ts'
+import { STABLE_AFTER_MS } from '../../election/lead.ts'
 import type { ElectionState } from '../../election/observe.ts'
 
 /** A rolling deploy of a few replicas stays below this, and the alert waits for larger ones. */
@@ -64,7 +64,7 @@ export class CrashLoopWatch {
   #streak(nowMs: number): Streak | undefined {
     if (this.#latest === undefined) return undefined
     const { replica, fromMs, toMs, isStartKnown } = this.#latest
-    if (!isStartKnown || (toMs ?? nowMs) - fromMs >= SOUND_MS) return undefined
+    if (!isStartKnown || (toMs ?? nowMs) - fromMs >= STABLE_AFTER_MS) return undefined
     if (toMs === undefined) return this.#before
     return { replica, leaderships: (this.#before?.leaderships ?? 0) + 1 }
   }

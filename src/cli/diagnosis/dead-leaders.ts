@@ -5,13 +5,13 @@
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { KubernetesBackend, KubernetesLease } from '../../backends/kubernetes.ts'
 import { createElection } from '../../election/election.ts'
-import { SOUND_MS } from '../../election/lead.ts'
+import { STABLE_AFTER_MS } from '../../election/lead.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { timeLimit } from '../../waiting/within.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import { requestTimeoutOf } from './read-only-backend.ts'
 
 /** How often the Lease, which a watch keeps up to date in memory, is checked for a renewal. */
-const LOOK_MS = 100
+const POLL_MS = 100
 /** Longer than the lease of every preset. After this wait the Lease is believed. */
 const WAIT_MAX_MS = 180_000
 
@@ -75,7 +75,7 @@ export class DeadLeaders {
     // Only times from the same machine are compared. A restarted container has the id of its predecessor.
     const ledSince = Date.parse(main.acquireTime ?? '')
     const isAnother = main.holder !== report.holder || Date.parse(report.renewTime ?? '') < ledSince
-    return isAnother && Date.parse(main.renewTime ?? '') - ledSince >= SOUND_MS
+    return isAnother && Date.parse(main.renewTime ?? '') - ledSince >= STABLE_AFTER_MS
   }
 
   async #untilRenewed(backend: Leases, name: string, signal: AbortSignal): Promise<void> {
@@ -89,7 +89,7 @@ export class DeadLeaders {
       backend.lease(name)?.renewTime === first.renewTime &&
       clock.monotonicMs() < endMs
     )
-      await pauseAtMost(clock, LOOK_MS, signal)
+      await pauseAtMost(clock, POLL_MS, signal)
   }
 }
 
@@ -98,7 +98,7 @@ async function readLeases(
   backend: Leases,
   names: readonly string[],
 ): Promise<(KubernetesLease | undefined)[]> {
-  const signal = timeLimit(answerLimitOf(backend))
+  const signal = timeLimit(requestTimeoutOf(backend))
   const share = await backend.shareObserver({ signal })
   const elections = names.map((name) => createElection({ name, backend, logger: false }))
   try {

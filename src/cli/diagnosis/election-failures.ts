@@ -5,7 +5,7 @@ import { failureReportOf, readFailureReport } from '../../election/failure-repor
 import type { FailureReport } from '../../election/failure-report.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import { requestTimeoutOf } from './read-only-backend.ts'
 import type { ListedElection } from './spread-reports.ts'
 
 export interface ElectionFailure extends FailureReport {
@@ -18,7 +18,7 @@ export async function failuresNamed(
   election: string,
   deadLeaders: DeadLeaders,
 ): Promise<readonly ElectionFailure[]> {
-  const found = await readFailureReport(backend, election, timeLimit(answerLimitOf(backend)))
+  const found = await readFailureReport(backend, election, timeLimit(requestTimeoutOf(backend)))
   const side = failureElectionName(election)
   if (
     found === undefined ||

@@ -15,8 +15,8 @@ describe('an error of any shape becomes a sentence', () => {
     [new TypeError(), 'TypeError'],
     ['text', 'text'],
     [null, 'null'],
-  ])('%o', (cause, told) => {
-    expect(explain(unavailable('x', cause)).split('\n')[1]).toBe(`  because: ${told}`)
+  ])('%o', (cause, reported) => {
+    expect(explain(unavailable('x', cause)).split('\n')[1]).toBe(`  because: ${reported}`)
   })
 })
 

@@ -11,7 +11,7 @@ import { isWrong } from '../../observability/health-state.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
 import { readConfirmed } from './dead-runs.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import { requestTimeoutOf } from './read-only-backend.ts'
 
 const NAMES_AT_ONCE = 20
 
@@ -46,7 +46,7 @@ export async function jobsOf(
 }
 
 async function readReports(backend: MemoBackend, name: string, deadRuns?: DeadRuns): Promise<StoredJobs> {
-  const signal = timeLimit(answerLimitOf(backend))
+  const signal = timeLimit(requestTimeoutOf(backend))
   const [command, { jobs: listed = [], areAllForgotten = false } = {}] = await Promise.all([
     readCommand(backend, name, signal, deadRuns).catch(ignoreRefusal),
     readJobs(backend, name, signal, deadRuns).catch(ignoreRefusal),

@@ -5,7 +5,7 @@ import { Leader } from '../../election/leader.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import type { StatusReport } from './cluster-report.ts'
 import type { ElectionReport } from './election-reports.ts'
-import { answerLimitOf, leaderJson } from './read-only-backend.ts'
+import { requestTimeoutOf, leaderJson } from './read-only-backend.ts'
 
 export interface ListedElections {
   readonly elections: readonly ElectionReport[]
@@ -29,7 +29,7 @@ export async function listedElections(
   backend: Backend<Guarantee>,
   election?: string,
 ): Promise<ListedElections> {
-  const list = await backend.listElections?.({ election, signal: timeLimit(answerLimitOf(backend)) })
+  const list = await backend.listElections?.({ election, signal: timeLimit(requestTimeoutOf(backend)) })
   if (list === undefined) return { elections: [], memos: [], hasMore: false }
   const elections = list.elections.map(
     ({ name, leader, exclusivity, heldMs, expiresInMs, waiting }): ElectionReport => ({

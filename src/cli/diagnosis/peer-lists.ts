@@ -23,7 +23,7 @@ export interface ComparedView extends ClusterView {
 }
 
 /** This allows for a peer without a quorum, which looks for one before it answers. */
-const answerLimitMs = 3000
+const requestTimeoutMs = 3000
 /** A name that no election has, because only the peer list is needed. */
 const noElection = '-'
 
@@ -35,7 +35,7 @@ export async function statusOf(
   const view = await backend.status(request)
   // Replicas that still look for each other have no list to compare.
   if (view.noCluster !== undefined) return view
-  const told = view.silent.map(async (peer) => {
+  const described = view.silent.map(async (peer) => {
     if (peer.kind !== 'other-peer-list' && peer.kind !== 'other-cluster-name') return peer
     const theirs = await listOf(backend, peer.address).catch(() => undefined)
     const difference = theirs && differenceOf(theirs, backend.peers)
@@ -43,7 +43,7 @@ export async function statusOf(
     const reason = `it has another list of peers: ${difference}; give all processes the same`
     return { ...peer, kind: 'other-peer-list', reason, difference } as const
   })
-  return { ...view, silent: await Promise.all(told) }
+  return { ...view, silent: await Promise.all(described) }
 }
 
 export type Listed = Pick<EmbeddedDescription, 'type' | 'cluster' | 'peers' | 'tokenBase'>
@@ -60,7 +60,7 @@ export function engineOf({ engine, capabilities }: EmbeddedBackend<Guarantee>): 
 async function listOf(backend: EmbeddedBackend<Guarantee>, address: string): Promise<Peers> {
   // The status request and its response are the same for all engines.
   const wire = { ...raftWire, engine: engineOf(backend) }
-  const signal = AbortSignal.timeout(answerLimitMs)
+  const signal = AbortSignal.timeout(requestTimeoutMs)
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', reject, { once: true })
     const connecting = tcpClient(

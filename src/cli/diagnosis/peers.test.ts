@@ -75,8 +75,8 @@ it('names the one peer that refuses the credentials which the others accept', ()
 })
 
 it('does not advise starting replicas that run in another cluster', () => {
-  const strangers = view({}, { a: 'other-cluster-name' })
-  expect(peersCheck({ ...strangers, noCluster: 'give it cluster=x' })).toMatchObject({
+  const mismatched = view({}, { a: 'other-cluster-name' })
+  expect(peersCheck({ ...mismatched, noCluster: 'give it cluster=x' })).toMatchObject({
     found: 'no cluster yet: give it cluster=x',
     fix: 'see docs/backends/discovery.md',
   })

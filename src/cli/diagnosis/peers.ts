@@ -13,18 +13,18 @@ export function peersCheck({ answers, silent, noCluster }: ComparedView): Check 
   const anyRuns = answers.length > 0 || otherNames.length > 0
   if (noCluster !== undefined && anyRuns)
     return bad('peers', `no cluster yet: ${noCluster}`, 'see docs/backends/discovery.md')
-  const strangers = silent.filter(({ kind }) => kind === 'other-peer-list')
+  const mismatched = silent.filter(({ kind }) => kind === 'other-peer-list')
   // With a wrong list, the other peers may be silent only because their addresses are wrong.
   if (otherNames.length > 0)
     return bad(
       'peers',
-      outages([...otherNames, ...strangers]).join('; '),
+      outages([...otherNames, ...mismatched]).join('; '),
       'give all processes the same `cluster`',
     )
-  if (strangers.length > 0) {
-    const difference = strangers[0]?.difference === undefined ? '' : `: ${strangers[0].difference}`
+  if (mismatched.length > 0) {
+    const difference = mismatched[0]?.difference === undefined ? '' : `: ${mismatched[0].difference}`
     const orBase = difference === '' ? ' or token base' : ''
-    const found = `another list of peers${orBase} on ${strangers.map(({ peer }) => peer).join(', ')}${difference}`
+    const found = `another list of peers${orBase} on ${mismatched.map(({ peer }) => peer).join(', ')}${difference}`
     const fix = `give all processes exactly the same list of peers${orBase && ', and the same token base'}`
     return bad('peers', found, fix)
   }

@@ -5,7 +5,7 @@ import { quoted, withFlags } from '../../input/shell-command.ts'
 import { jobCommand } from '../../jobs/names.ts'
 import { FINE, isWrong } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
-import { shownName } from '../config/election-name.ts'
+import { formatName } from '../config/election-name.ts'
 import { noPeerAnswers, rivalryIn } from './cluster-report.ts'
 import type { StatusReport } from './cluster-report.ts'
 import type { CrashLoop } from './crash-loop.ts'
@@ -132,7 +132,7 @@ function backendProblems({ readFailure, cluster }: Findings): Problem[] {
 function electionProblems(election: JudgedElection, { name: wanted, canList }: Findings): Problem[] {
   const health = electionHealth(election, wanted)
   if (!isWrong(health)) return []
-  const name = shownName(election.name)
+  const name = formatName(election.name)
   const check =
     "If the application is running, check the name, and that the backend URL has the application's prefix."
   const search: Remedy = canList
@@ -145,7 +145,7 @@ function electionProblems(election: JudgedElection, { name: wanted, canList }: F
 }
 
 function failureProblem({ election, replica, error, since }: ElectionFailure, nowMs: number): Problem {
-  const name = shownName(election)
+  const name = formatName(election)
   const duration = roughDuration(Math.max(0, nowMs - since))
   return {
     kind: 'election',
@@ -157,7 +157,7 @@ function failureProblem({ election, replica, error, since }: ElectionFailure, no
 }
 
 function crashLoopProblem({ election, leaderships, replica }: CrashLoop): Problem {
-  const name = shownName(election)
+  const name = formatName(election)
   return {
     kind: 'election',
     headline: `${name} keeps losing its leader`,

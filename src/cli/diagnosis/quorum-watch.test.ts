@@ -8,9 +8,9 @@ it.each([
   const view = { answers: [], silent: [{ peer: 'a', address: 'a:7401', kind, reason: 'its reason' }] }
   const backend = { engine: 'raft', peers: {}, status: () => Promise.resolve(view) }
   const line = await new Promise<string>((resolve) => {
-    const say = (said: string): void => {
+    const say = (output: string): void => {
       queueMicrotask(() => watch.stop())
-      resolve(said)
+      resolve(output)
     }
     const watch = watchQuorum(backend as never, say, 'Add --self')
     watch.start(0)

@@ -14,13 +14,13 @@ export interface QuorumWatch {
 }
 
 /** A new cluster needs one lease and one election to start. */
-const firstLookAfterMs = 1500
+const firstPollAfterMs = 1500
 const pauseMs = 1000
 /**
  * A problem must persist for this many polls, because peers briefly disagree on addresses while a vote moves to another
  * replica.
  */
-const PROBLEM_LOOKS = 5
+const PROBLEM_POLLS = 5
 /** The time before the same line is logged again. */
 const repeatAfterMs = 10_000
 
@@ -32,46 +32,46 @@ export function watchQuorum(
   seen?: (view: ClusterView) => void,
 ): QuorumWatch {
   let timer: NodeJS.Timeout | undefined
-  let told: { readonly line: string; readonly atMs: number } | undefined
+  let lastReported: { readonly line: string; readonly atMs: number } | undefined
   /** How often in a row each problem of a peer or a connection was seen. */
   let problems = new Map<string, number>()
   if (!hasStatus(backend)) return { start: () => undefined, stop: () => undefined }
-  const look = async (mine: AbortController): Promise<void> => {
-    const asking = statusOf(backend, { signal: mine.signal })
-    const view = await asking.catch(() => undefined)
+  const poll = async (mine: AbortController): Promise<void> => {
+    const requesting = statusOf(backend, { signal: mine.signal })
+    const view = await requesting.catch(() => undefined)
     if (mine.signal.aborted) return
     if (view !== undefined) {
       seen?.(view)
       const found = [...connectionProblems(view), ...ownProblems(view.answers)]
       problems = new Map(found.map((each) => [each, (problems.get(each) ?? 0) + 1]))
-      for (const [problem, looks] of problems) if (looks === PROBLEM_LOOKS) say(problem)
+      for (const [problem, polls] of problems) if (polls === PROBLEM_POLLS) say(problem)
     }
     const line = view === undefined ? undefined : missingQuorum(view, backend.engine === 'raft')
     const nowMs = performance.now()
     if (line === undefined) {
-      if (told !== undefined && view !== undefined) say('the peers have a quorum')
-      if (view !== undefined) told = undefined
-    } else if (told?.line !== withoutRoles(line) || nowMs - told.atMs >= repeatAfterMs) {
+      if (lastReported !== undefined && view !== undefined) say('the peers have a quorum')
+      if (view !== undefined) lastReported = undefined
+    } else if (lastReported?.line !== withoutRoles(line) || nowMs - lastReported.atMs >= repeatAfterMs) {
       // The hint says how to become a peer, which only helps if one is missing.
       const mayBeMissing = view?.noCluster !== undefined || view?.silent.some(mayBeDown) === true
       say(hint !== undefined && mayBeMissing ? `${line}. ${hint}` : line)
-      told = { line: withoutRoles(line), atMs: nowMs }
+      lastReported = { line: withoutRoles(line), atMs: nowMs }
     }
     // `seen` may have stopped the watch.
-    if (current === mine) timer = setTimeout(() => void look(mine), pauseMs)
+    if (current === mine) timer = setTimeout(() => void poll(mine), pauseMs)
   }
   let current: AbortController | undefined
   const stop = (): void => {
     clearTimeout(timer)
     current?.abort()
     current = undefined
-    told = undefined
+    lastReported = undefined
   }
   return {
-    start: (afterMs = firstLookAfterMs) => {
+    start: (afterMs = firstPollAfterMs) => {
       stop()
       const mine = (current = new AbortController())
-      timer = setTimeout(() => void look(mine), afterMs)
+      timer = setTimeout(() => void poll(mine), afterMs)
     },
     stop,
   }

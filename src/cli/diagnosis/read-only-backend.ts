@@ -10,7 +10,7 @@ import type { CommandContext } from '../config/command.ts'
 import { requireBackend, resolveConfig } from '../config/config.ts'
 import { asClient, type BackendDescription } from '../../url/description.ts'
 import { hasStatus } from './quorum-watch.ts'
-import { tell } from '../terminal/streams.ts'
+import { printNotice } from '../terminal/streams.ts'
 import { backendFrom } from '../../url/backend-from.ts'
 
 /** Returns `custom` for a user's module. */
@@ -26,8 +26,8 @@ export async function openReader(context: CommandContext, waitMs = 0): Promise<B
 
 export function readerOf(description: BackendDescription, waitMs = 0): Promise<Backend<Guarantee>> {
   return backendFrom(asClient(description), {
-    onBackgroundFailure: tellMistake,
-    warn: tell,
+    onBackgroundFailure: reportMistake,
+    warn: printNotice,
     moduleLimitMs: Math.max(MODULE_LIMIT_MS, waitMs),
   })
 }
@@ -36,17 +36,17 @@ export function readerOf(description: BackendDescription, waitMs = 0): Promise<B
  * Prints only mistakes in the settings, which may make the result wrong. The command reports outages itself when it
  * ends.
  */
-export function tellMistake({ error }: BackgroundFailure): void {
-  if (isMandateError(error, 'INVALID_OPTIONS')) tell(error.message)
+export function reportMistake({ error }: BackgroundFailure): void {
+  if (isMandateError(error, 'INVALID_OPTIONS')) printNotice(error.message)
 }
 
 /** Longer than the 5 s for which a store's client keeps trying, so that the client's own error arrives first. */
-export const ANSWER_LIMIT_MS = 8000
+export const REQUEST_TIMEOUT_MS = 8000
 const DISTANT_LIMIT_MS = 20_000
 
 /** The limit grows with the lease, because a long lease suggests a distant store. */
-export function answerLimitOf({ timing }: { readonly timing: Pick<LeaseTiming, 'leaseMs'> }): number {
-  return Math.min(Math.max(ANSWER_LIMIT_MS, Math.round(timing.leaseMs / 4)), DISTANT_LIMIT_MS)
+export function requestTimeoutOf({ timing }: { readonly timing: Pick<LeaseTiming, 'leaseMs'> }): number {
+  return Math.min(Math.max(REQUEST_TIMEOUT_MS, Math.round(timing.leaseMs / 4)), DISTANT_LIMIT_MS)
 }
 
 /** The time that an observer gets to connect to the next peer. */

@@ -13,7 +13,7 @@ import { decodeSeat } from '../../spread/seat-report.ts'
 import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
-import { answerLimitOf } from './read-only-backend.ts'
+import { requestTimeoutOf } from './read-only-backend.ts'
 
 /** The numbers of keys come from the plan, so they are null while there is none. */
 export interface SpreadReport {
@@ -72,7 +72,7 @@ export async function spreadsNamed(
   name: string,
   deadLeaders: DeadLeaders,
 ): Promise<readonly SpreadReport[]> {
-  const signal = AbortSignal.timeout(answerLimitOf(backend))
+  const signal = AbortSignal.timeout(requestTimeoutOf(backend))
   const leaders = new Map<SpreadPart, KnownLeader>()
   const opened: { close(): Promise<void> }[] = []
   const read = async (part: SpreadPart): Promise<KnownLeader> => {

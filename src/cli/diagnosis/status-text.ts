@@ -2,7 +2,7 @@
 import { printable } from '../../input/control-characters.ts'
 import { roughDuration } from '../../input/duration.ts'
 import { isOutage } from '../../errors/kinds.ts'
-import { shownName } from '../config/election-name.ts'
+import { formatName } from '../config/election-name.ts'
 import type { Palette } from '../terminal/colour.ts'
 import { table } from '../terminal/table.ts'
 import { noPeerAnswers } from './cluster-report.ts'
@@ -159,7 +159,7 @@ function electionTable(elections: readonly ElectionReport[]): string {
   return table(
     ['ELECTION', 'LEADER', 'TOKEN', 'STATE', 'MODE', 'HELD FOR', 'EXPIRES IN', 'WAITING', 'LAST REASON'],
     elections.map((election) => [
-      shownName(election.name),
+      formatName(election.name),
       election.leader?.id ?? '-',
       election.leader === null ? '-' : markOf(election.leader),
       election.state,

@@ -87,10 +87,12 @@ export class StoreReader {
   /** What a list of elections does not show. Never rejects. */
   behind({ elections, memos, hasMore }: ListedElections): Promise<StoredWork> {
     // A spread whose slots were cut off the list would seem to have no leaders.
-    const doubtful = hasMore ? foldSpreads(elections).spreads.filter(({ health }) => isWrong(health)) : []
+    const maybeTruncated = hasMore
+      ? foldSpreads(elections).spreads.filter(({ health }) => isWrong(health))
+      : []
     return gathered(
       allJobsOf(this.#backend, jobNamesIn(memos), this.deadLeaders),
-      this.#spreadsNamed(doubtful.map(({ name }) => name)),
+      this.#spreadsNamed(maybeTruncated.map(({ name }) => name)),
     )
   }
 

@@ -6,10 +6,10 @@ beforeEach(() => void vi.useFakeTimers())
 afterEach(() => void vi.useRealTimers())
 
 it('a failure is repeated after a minute, and the return of the store is the last line', async () => {
-  const told: string[] = []
+  const reported: string[] = []
   let isUp = false
   const report = reportSparingly(
-    (text) => void told.push(text),
+    (text) => void reported.push(text),
     async () => (isUp ? 'vacant' : 'none'),
   )
   const failure = { during: 'renewal', error: new MandateError('BACKEND_UNAVAILABLE', 'no answer', {}) }
@@ -17,23 +17,23 @@ it('a failure is repeated after a minute, and the return of the store is the las
     report(failure)
     await vi.advanceTimersByTimeAsync(1000)
   }
-  expect(told).toEqual([
+  expect(reported).toEqual([
     'renewal: no answer',
     'renewal (the last of 59 more within a minute): no answer',
     'renewal: no answer',
   ])
   isUp = true
   await vi.advanceTimersByTimeAsync(5000)
-  expect(told.slice(3)).toEqual(['the backend answers again'])
+  expect(reported.slice(3)).toEqual(['the backend answers again'])
   isUp = false
   report(failure)
-  expect(told.slice(4)).toEqual(['renewal: no answer'])
+  expect(reported.slice(4)).toEqual(['renewal: no answer'])
 })
 
 it('reports no recovery while a store answers reads and refuses writes', async () => {
-  const told: string[] = []
+  const reported: string[] = []
   const report = reportSparingly(
-    (text) => void told.push(text),
+    (text) => void reported.push(text),
     async () => 'led',
   )
   const failure = { during: 'campaign', error: new MandateError('BACKEND_UNAVAILABLE', 'NOREPLICAS', {}) }
@@ -41,25 +41,25 @@ it('reports no recovery while a store answers reads and refuses writes', async (
     report(failure)
     await vi.advanceTimersByTimeAsync(2000)
   }
-  expect(told).toEqual(['campaign: NOREPLICAS'])
+  expect(reported).toEqual(['campaign: NOREPLICAS'])
   await vi.advanceTimersByTimeAsync(30_000)
-  expect(told.slice(1)).toEqual([
+  expect(reported.slice(1)).toEqual([
     'campaign (the last of 24 more within a minute): NOREPLICAS',
     'the backend answers again',
   ])
 })
 
 it('reports no recovery after one refused write while no candidate can win', async () => {
-  const told: string[] = []
+  const reported: string[] = []
   let isLed = false
   const report = reportSparingly(
-    (text) => void told.push(text),
+    (text) => void reported.push(text),
     async () => (isLed ? 'led' : 'vacant'),
   )
   report({ during: 'campaign', error: new MandateError('BACKEND_UNAVAILABLE', 'no space', {}) })
   await vi.advanceTimersByTimeAsync(120_000)
-  expect(told).toEqual(['campaign: no space'])
+  expect(reported).toEqual(['campaign: no space'])
   isLed = true
   await vi.advanceTimersByTimeAsync(1000)
-  expect(told.slice(1)).toEqual(['the backend answers again'])
+  expect(reported.slice(1)).toEqual(['the backend answers again'])
 })

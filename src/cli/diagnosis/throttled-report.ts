@@ -6,7 +6,7 @@ import { readable } from '../terminal/error-text.ts'
 
 /** The delay between two probes of an unavailable store. */
 const askAgainMs = 1000
-const answerLimitMs = 5000
+const requestTimeoutMs = 5000
 /**
  * A store may serve reads while it refuses writes. So if it answers right after a failure, or fails again within this
  * time, it counts as recovered only after this long without a failure. A lasting failure is reported only once, so
@@ -56,7 +56,7 @@ export function reportSparingly(
 export async function storeAnswers(backend: Backend<Guarantee>, name: string): Promise<StoreAnswer> {
   const election = createElection({ name, backend, logger: false })
   try {
-    const { type } = await election.current({ signal: AbortSignal.timeout(answerLimitMs) })
+    const { type } = await election.current({ signal: AbortSignal.timeout(requestTimeoutMs) })
     return type === 'led' ? 'led' : 'vacant'
   } catch {
     return 'none'

@@ -9,7 +9,7 @@ import type { Election, ElectionState, Leader } from '../../index.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import { reportOf } from '../diagnosis/cluster-report.ts'
 import { hasStatus } from '../diagnosis/quorum-watch.ts'
-import { answerLimitOf, readState, leaderJson, silence } from '../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf, readState, leaderJson, silence } from '../diagnosis/read-only-backend.ts'
 import type { LeaderJson } from '../diagnosis/read-only-backend.ts'
 import type { OperatorCommand } from './request.ts'
 
@@ -60,9 +60,9 @@ export async function handOver(
       [Symbol.asyncIterator]()
       .next()
       .catch(() => undefined)
-    const signal = AbortSignal.any([limit, timeLimit(answerLimitOf(backend))])
+    const signal = AbortSignal.any([limit, timeLimit(requestTimeoutOf(backend))])
     const first = await readState(election, backend, signal).catch((error: unknown) => {
-      throw unknownLeader(name, silence(error, answerLimitOf(backend)))
+      throw unknownLeader(name, silence(error, requestTimeoutOf(backend)))
     })
     if (first.type === 'unknown') throw unknownLeader(name, first.cause)
     const nothing = { from: null, to: null, told: false, waiting: null }

@@ -6,7 +6,7 @@ import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { explain } from '../diagnosis/explain.ts'
 import type { LeaderJson } from '../diagnosis/read-only-backend.ts'
-import { print, printError, printJson, tell } from '../terminal/streams.ts'
+import { print, printError, printJson, printNotice } from '../terminal/streams.ts'
 import type { HandOver } from './hand-over.ts'
 import type { OperatorCommand } from './request.ts'
 
@@ -17,16 +17,16 @@ export function report(command: OperatorCommand, result: HandOver, json: boolean
   if (json) printJson(command.command, version, factsOf(command, result))
   if (result.outcome === 'vacant' || result.outcome === 'changed')
     printError(explain(new MandateError('NOT_LEADER', text, { election: command.election })))
-  else if (code !== exitCode.done) tell(text)
+  else if (code !== exitCode.done) printNotice(text)
   else if (!json) print(printable(text))
   return code
 }
 
 /** The result as JSON fields. */
 export function factsOf({ election, wanted }: OperatorCommand, result: HandOver): object {
-  const { outcome, from, to, told, waiting } = result
+  const { outcome, from, to, told: reported, waiting } = result
   const token = from?.token ?? null
-  return { at: Date.now(), election, outcome, from, to, token, wanted, told, waiting }
+  return { at: Date.now(), election, outcome, from, to, token, wanted, told: reported, waiting }
 }
 
 export function codeOf({ outcome }: HandOver): number {
@@ -48,7 +48,7 @@ export function codeOf({ outcome }: HandOver): number {
 
 /** The result as a sentence. */
 export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand, result: HandOver): string {
-  const { outcome, from, to, told, waiting } = result
+  const { outcome, from, to, told: reported, waiting } = result
   const before = from === null ? '' : described(from)
   switch (outcome) {
     case 'done':
@@ -71,7 +71,7 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
       return `${before} resigned, but '${wanted}' did not take over; ${present(result)}`
     case 'late': {
       const waited = formatDuration(waitMs)
-      if (told)
+      if (reported)
         return `${before} received the request, but has not stopped within ${waited}; it resigns as soon as it has`
       return (
         `${before} did not answer within ${waited}, and was not seen to end. ` +

@@ -16,13 +16,13 @@ const handled = [
   'SIGCONT',
 ] as const
 let before: Map<NodeJS.Signals, readonly (() => void)[]>
-let told: string[]
+let reported: string[]
 let hasCommand: boolean
 
 const listener: SignalListener = {
-  forward: (signal) => void told.push(`forward ${signal}`),
-  stop: (signal) => void told.push(`stop ${signal}`),
-  hurry: () => void told.push('hurry'),
+  forward: (signal) => void reported.push(`forward ${signal}`),
+  stop: (signal) => void reported.push(`stop ${signal}`),
+  hurry: () => void reported.push('hurry'),
   hasCommand: () => hasCommand,
 }
 
@@ -30,7 +30,7 @@ beforeEach(() => {
   before = new Map(handled.map((signal) => [signal, process.listeners(signal) as (() => void)[]]))
   // The test runner's own handlers must not receive the signals of the tests.
   for (const signal of handled) process.removeAllListeners(signal)
-  told = []
+  reported = []
   hasCommand = true
 })
 afterEach(() => {
@@ -45,7 +45,7 @@ test('a signal that arrives before the listener is attached is still delivered',
   const inbox = new SignalInbox()
   send('SIGTERM')
   inbox.attach(listener)
-  expect(told).toEqual(['stop SIGTERM'])
+  expect(reported).toEqual(['stop SIGTERM'])
 })
 
 test("a second TERM or INT forces the stop, unless it is npm's immediate repetition", () => {
@@ -54,23 +54,23 @@ test("a second TERM or INT forces the stop, unless it is npm's immediate repetit
   send('SIGINT')
   now.mockReturnValue(1010)
   send('SIGINT')
-  expect(told).toEqual(['stop SIGINT'])
+  expect(reported).toEqual(['stop SIGINT'])
   now.mockReturnValue(1200)
   send('SIGINT')
-  expect(told).toEqual(['stop SIGINT', 'hurry'])
+  expect(reported).toEqual(['stop SIGINT', 'hurry'])
 })
 
 test('TERM after INT stops at once, because a different signal is never an accidental repetition', () => {
   new SignalInbox().attach(listener)
   send('SIGINT')
   send('SIGTERM')
-  expect(told).toEqual(['stop SIGINT', 'hurry'])
+  expect(reported).toEqual(['stop SIGINT', 'hurry'])
 })
 
 test('HUP, QUIT, USR1 and USR2 are forwarded to a running command', () => {
   new SignalInbox().attach(listener)
   for (const signal of ['SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const) send(signal)
-  expect(told).toEqual(['forward SIGHUP', 'forward SIGQUIT', 'forward SIGUSR1', 'forward SIGUSR2'])
+  expect(reported).toEqual(['forward SIGHUP', 'forward SIGQUIT', 'forward SIGUSR1', 'forward SIGUSR2'])
 })
 
 test('without a running command, HUP and QUIT stop the wait, and USR1 and USR2 do nothing', () => {
@@ -79,7 +79,7 @@ test('without a running command, HUP and QUIT stop the wait, and USR1 and USR2 d
   send('SIGUSR1')
   send('SIGUSR2')
   send('SIGHUP')
-  expect(told).toEqual(['stop SIGHUP'])
+  expect(reported).toEqual(['stop SIGHUP'])
 })
 
 test('a second signal without a running command skips the graceful shutdown', async () => {
@@ -92,10 +92,10 @@ test('a second signal without a running command skips the graceful shutdown', as
   send('SIGTERM')
   await Promise.resolve()
   // While a command runs, it is killed sooner, and the election is still released.
-  expect([told, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], false])
+  expect([reported, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], false])
   hasCommand = false
   now.mockReturnValue(3000)
   send('SIGTERM')
   await Promise.resolve()
-  expect([told, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], true])
+  expect([reported, inbox.hurried.aborted]).toEqual([['stop SIGTERM', 'hurry'], true])
 })

@@ -24,9 +24,9 @@ const passedOn = ['SIGUSR1', 'SIGUSR2', 'SIGWINCH', 'SIGCONT'] as const
 export class SignalInbox {
   #listener: SignalListener | undefined
   readonly #early: NodeJS.Signals[] = []
-  readonly #hurry = new AbortController()
+  readonly #killNow = new AbortController()
   /** Aborts on a second TERM or INT while no command is running, after which `run` exits without waiting for anything. */
-  readonly hurried: AbortSignal = this.#hurry.signal
+  readonly hurried: AbortSignal = this.#killNow.signal
   /** Resolves at a signal that stops `run`, if it arrives before a listener is attached. */
   readonly stoppedEarly: Promise<NodeJS.Signals>
   #stopEarly: (signal: NodeJS.Signals) => void = () => undefined
@@ -75,7 +75,7 @@ export class SignalInbox {
       (signal !== this.#stoppedBy.signal || atMs - this.#stoppedBy.atMs > REPEATED_WITHIN_MS)
     ) {
       if (listener.hasCommand()) listener.hurry()
-      else this.#hurry.abort()
+      else this.#killNow.abort()
     }
   }
 }

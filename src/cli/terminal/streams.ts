@@ -27,7 +27,7 @@ export function writeFully(descriptor: number, text: string, timeoutMs = Infinit
       offset += writeSync(descriptor, bytes, offset)
     } catch (error) {
       const code = (error as NodeJS.ErrnoException).code ?? ''
-      if (descriptor === 1 && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code)) throw noRoom(code, error)
+      if (descriptor === 1 && ['ENOSPC', 'EDQUOT', 'EFBIG'].includes(code)) throw diskFull(code, error)
       if (code !== 'EAGAIN') return 'closed'
       // The pipe is non-blocking and full.
       if (stalls++ > timeoutMs) return 'closed'
@@ -53,7 +53,7 @@ export function replaceProcessStreams(): void {
   for (const [name, value] of Object.entries(streams)) Object.defineProperty(process, name, { value })
 }
 
-function noRoom(code: string, cause: unknown): MandateError<'DISK_FULL'> {
+function diskFull(code: string, cause: unknown): MandateError<'DISK_FULL'> {
   const message = `the answer could not be written to stdout (${code})`
   return new MandateError('DISK_FULL', message, { dataDir: 'stdout' }, { cause })
 }
@@ -84,7 +84,7 @@ function hasReader(descriptor: number): boolean {
 export const printError = (text: string): void => void printLine(2, text)
 
 /** Prints one line to stderr. Secrets and control characters are masked, because it may quote other programs. */
-export const tell = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
+export const printNotice = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
 
 export const print = (text: string): 'written' | 'closed' => printLine(1, text)
 

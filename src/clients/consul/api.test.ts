@@ -112,11 +112,11 @@ it.each([
   [3, 'BACKEND_UNAVAILABLE'],
 ])('a new session on an agent with Serf status %i is %s', async (Status, outcome) => {
   const { api } = apiWith(() => [200, JSON.stringify({ Member: { Status, Tags: { role: 'node' } } })])
-  const said = await api.possibleServers(call).then(
+  const output = await api.possibleServers(call).then(
     () => 'accepted',
     ({ code }: { code: string }) => code,
   )
-  expect(said).toBe(outcome)
+  expect(output).toBe(outcome)
 })
 
 const SESSION = '[{"ID":"s1","Name":"n","Node":"a","TTL":"10s","CreateIndex":5}]'

@@ -16,7 +16,7 @@ import { keyPath } from './layout.ts'
 import { consulRefusal, isNotRegistered, isUnknownCheck, isUnknownNode, txnRefusalOf } from './refusals.ts'
 import { ConsulRequests, LEADER } from './requests.ts'
 import type { Asked, Call, ConsulReply, ConsulRequest, ConsulTransport } from './requests.ts'
-import type { TokenDoubt } from './token-doubt.ts'
+import type { AclGracePeriod } from './acl-grace-period.ts'
 
 /** One operation of a transaction, in Consul's format. */
 export interface KvOperation {
@@ -60,9 +60,9 @@ export class ConsulApi {
   readonly #agent: ConsulTransport
   readonly #requests: ConsulRequests
 
-  constructor(agent: ConsulTransport, doubt?: TokenDoubt) {
+  constructor(agent: ConsulTransport, aclGrace?: AclGracePeriod) {
     this.#agent = agent
-    this.#requests = new ConsulRequests(agent, doubt)
+    this.#requests = new ConsulRequests(agent, aclGrace)
   }
 
   /**

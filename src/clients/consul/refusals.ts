@@ -18,32 +18,32 @@ interface Answer {
   readonly text: string
 }
 
-type Meaning = (said: string, facts: ConsulRequestFacts) => MandateError
+type Meaning = (serverMessage: string, facts: ConsulRequestFacts) => MandateError
 
 const invalid =
   (option: string, fix: string): Meaning =>
-  (said, { what }) =>
-    new MandateError('INVALID_OPTIONS', `Consul refuses the request for ${what}: ${said}${fix}`, {
+  (serverMessage, { what }) =>
+    new MandateError('INVALID_OPTIONS', `Consul refuses the request for ${what}: ${serverMessage}${fix}`, {
       option,
-      expected: said,
+      expected: serverMessage,
     })
 
 const unavailable =
   (fix: string): Meaning =>
-  (said, { what, target }) => {
-    const reason = `${said}${fix}`
+  (serverMessage, { what, target }) => {
+    const reason = `${serverMessage}${fix}`
     const message = `Consul at ${target} cannot serve the request for ${what}: ${reason}`
     return new MandateError('BACKEND_UNAVAILABLE', message, { tried: [{ target, reason }] })
   }
 
-const unauthorized: Meaning = (said) => {
-  const reason = `Consul does not know the ACL token (${said})`
+const unauthorized: Meaning = (serverMessage) => {
+  const reason = `Consul does not know the ACL token (${serverMessage})`
   const fix = 'set CONSUL_HTTP_TOKEN, or the option `token`'
   return new MandateError('UNAUTHORIZED', `${reason}; ${fix}`, { reason })
 }
 
-const forbidden: Meaning = (said, { what, rule }) => {
-  const reason = `Consul denies ${what} (${said}): the ACL token lacks ${rule}`
+const forbidden: Meaning = (serverMessage, { what, rule }) => {
+  const reason = `Consul denies ${what} (${serverMessage}): the ACL token lacks ${rule}`
   const none = 'if you gave no token, set CONSUL_HTTP_TOKEN, because CONSUL_HTTP_TOKEN_FILE is not read'
   const kind = rule.startsWith('key') ? 'election-permissions' : 'permissions'
   return new MandateError('FORBIDDEN', `${reason}; ${none}`, { reason }, { kind })
@@ -52,8 +52,8 @@ const forbidden: Meaning = (said, { what, rule }) => {
 /** The agent refuses the request before it checks the ACL token. */
 const closed =
   (setting: string): Meaning =>
-  (said, { what, target }) => {
-    const reason = `the agent at ${target} blocks requests for ${what} (${said}): see \`http_config.${setting}\` in its configuration`
+  (serverMessage, { what, target }) => {
+    const reason = `the agent at ${target} blocks requests for ${what} (${serverMessage}): see \`http_config.${setting}\` in its configuration`
     return new MandateError('FORBIDDEN', reason, { reason })
   }
 
@@ -61,11 +61,14 @@ const closed =
  * Consul 1.21.5 allows few characters in a key. Later versions refuse '..' and spaces at its ends
  * (hashicorp/consul#22850).
  */
-const invalidKey: Meaning = (said, { what }) => {
+const invalidKey: Meaning = (serverMessage, { what }) => {
   const fix =
     'choose another name or prefix, of letters, digits, `-`, `_`, `.` and `/`, or set `disable_kv_key_validation` of the agents (Consul 1.21.6 or newer)'
-  const message = `Consul refuses ${what}: ${said}; ${fix}`
-  return new MandateError('INVALID_NAME', message, { name: what.replace(/^the key /, ''), reason: said })
+  const message = `Consul refuses ${what}: ${serverMessage}; ${fix}`
+  return new MandateError('INVALID_NAME', message, {
+    name: what.replace(/^the key /, ''),
+    reason: serverMessage,
+  })
 }
 
 const limited = unavailable(
@@ -73,10 +76,11 @@ const limited = unavailable(
     'that a server accepts), or `limits.http_max_conns_per_client` (connections per client)',
 )
 
-const noConsul: Meaning = (said, facts) => {
+const noConsul: Meaning = (serverMessage, facts) => {
   const { what, target, wasServed } = facts
-  if (wasServed === true) return unavailable('; a proxy may have lost its route to the agent')(said, facts)
-  const reason = `${target} has no such endpoint (${said})`
+  if (wasServed === true)
+    return unavailable('; a proxy may have lost its route to the agent')(serverMessage, facts)
+  const reason = `${target} has no such endpoint (${serverMessage})`
   const message = `cannot ask Consul for ${what}: ${reason}; check that the address is that of an agent`
   return new MandateError('PROTOCOL_ERROR', message, { reason })
 }
@@ -109,10 +113,13 @@ const table: readonly (readonly [status: RegExp, words: RegExp, meaning: Meaning
 
 /** Returns undefined for a transaction that was refused because of the state of its keys. */
 export function consulRefusal({ status, text }: Answer, facts: ConsulRequestFacts): MandateError | undefined {
-  const said = excerpt(text, 300)
-  const meaning = meaningOf(status, said)
-  const isPlain = said !== '' && (status === 403 || status === 409)
-  return meaning?.(isPlain ? said : [`HTTP ${status}`, said].filter(Boolean).join(': '), facts)
+  const serverMessage = excerpt(text, 300)
+  const meaning = meaningOf(status, serverMessage)
+  const isPlain = serverMessage !== '' && (status === 403 || status === 409)
+  return meaning?.(
+    isPlain ? serverMessage : [`HTTP ${status}`, serverMessage].filter(Boolean).join(': '),
+    facts,
+  )
 }
 
 export function isUnknownToken({ status, text }: Answer): boolean {
@@ -124,8 +131,8 @@ export function tokenNotKnownYet(facts: ConsulRequestFacts): MandateError {
   return unavailable(causes)('ACL not found', facts)
 }
 
-function meaningOf(status: number, said: string): Meaning | undefined {
-  return table.find(([statuses, words]) => statuses.test(String(status)) && words.test(said))?.[2]
+function meaningOf(status: number, serverMessage: string): Meaning | undefined {
+  return table.find(([statuses, words]) => statuses.test(String(status)) && words.test(serverMessage))?.[2]
 }
 
 export type TxnRefusal =
@@ -138,11 +145,12 @@ export function txnRefusalOf(what: string): TxnRefusal {
   return /invalid session/i.test(what) ? 'no-session' : 'changed'
 }
 
-export const isUnknownCheck = (said: string): boolean =>
-  /does not have associated TTL|Unknown check/i.test(said)
+export const isUnknownCheck = (serverMessage: string): boolean =>
+  /does not have associated TTL|Unknown check/i.test(serverMessage)
 
 /** True if creating a session failed because the servers do not know the agent or its check yet. */
-export const isNotRegistered = (said: string): boolean =>
-  /Missing check|in critical state/i.test(said) || isUnknownNode(said)
+export const isNotRegistered = (serverMessage: string): boolean =>
+  /Missing check|in critical state/i.test(serverMessage) || isUnknownNode(serverMessage)
 
-export const isUnknownNode = (said: string): boolean => /Missing node registration/i.test(said)
+export const isUnknownNode = (serverMessage: string): boolean =>
+  /Missing node registration/i.test(serverMessage)

@@ -2,7 +2,7 @@
 import { isMandateError } from '../../errors.ts'
 import { malformed, stringifyExact } from './exact-json.ts'
 import { consulRefusal, isUnknownToken, tokenNotKnownYet } from './refusals.ts'
-import { TokenDoubt } from './token-doubt.ts'
+import { AclGracePeriod } from './acl-grace-period.ts'
 
 export interface Call {
   readonly timeoutMs: number
@@ -56,10 +56,10 @@ const DENIED_RETRY_MS = 250
 
 export class ConsulRequests {
   readonly #agent: ConsulTransport
-  readonly #doubt: TokenDoubt
+  readonly #aclGrace: AclGracePeriod
 
-  constructor(agent: ConsulTransport, doubt = new TokenDoubt()) {
-    this.#doubt = doubt
+  constructor(agent: ConsulTransport, aclGrace = new AclGracePeriod()) {
+    this.#aclGrace = aclGrace
     this.#agent = agent
   }
 
@@ -95,7 +95,7 @@ export class ConsulRequests {
     }
     const send = (): Promise<ConsulReply> =>
       this.#agent.send({ ...request, query: { ...request.query, ...place } }).catch((error: unknown) => {
-        if (isMandateError(error, 'BACKEND_UNAVAILABLE')) this.#doubt.wasAway()
+        if (isMandateError(error, 'BACKEND_UNAVAILABLE')) this.#aclGrace.wasAway()
         throw error
       })
     let reply = await send()
@@ -109,12 +109,12 @@ export class ConsulRequests {
       reply = await send()
     }
     // The status endpoints need no token, so their success says nothing about ours.
-    if (reply.status === 200 && !request.path.startsWith('/v1/status/')) this.#doubt.hasWorked()
-    if (isUnknownToken(reply) && this.#doubt.mayPass()) throw tokenNotKnownYet({ what, rule, target })
+    if (reply.status === 200 && !request.path.startsWith('/v1/status/')) this.#aclGrace.hasWorked()
+    if (isUnknownToken(reply) && this.#aclGrace.mayPass()) throw tokenNotKnownYet({ what, rule, target })
     if (reply.status === 200 || accepts?.(reply) === true) return reply
-    const { wasServed } = this.#doubt
+    const { wasServed } = this.#aclGrace
     const refusal = consulRefusal(reply, { what, rule, target, wasServed }) ?? malformed(reply.text)
-    if (isMandateError(refusal, 'BACKEND_UNAVAILABLE')) this.#doubt.wasAway()
+    if (isMandateError(refusal, 'BACKEND_UNAVAILABLE')) this.#aclGrace.wasAway()
     throw refusal
   }
 }

@@ -10,8 +10,8 @@ it.each([
   ['etcdserver: requested lease not found', 'lease-gone'],
   ['etcdserver: request timed out', 'busy'],
   ['etcdserver: no leader', 'busy'],
-])("'%s' means %s", (said, is) => {
-  expect(refusalOf(said)?.is).toBe(is)
+])("'%s' means %s", (output, is) => {
+  expect(refusalOf(output)?.is).toBe(is)
 })
 
 it.each([
@@ -22,8 +22,8 @@ it.each([
   ['etcdserver: request is too large', 'LIMIT_EXCEEDED'],
   ['etcdserver: duplicate key given in txn request', 'INVALID_OPTIONS'],
   ['etcdserver: key is not provided', 'INVALID_OPTIONS'],
-])("'%s' is final: %s", (said, code) => {
-  expect(refusalOf(said)).toMatchObject({ is: 'final', error: { code } })
+])("'%s' is final: %s", (output, code) => {
+  expect(refusalOf(output)).toMatchObject({ is: 'final', error: { code } })
 })
 
 it('says how to make room in a full store', () => {

@@ -76,8 +76,8 @@ export function openConnection(
  * failure.
  */
 function undialled(reason: string, on: ConnectionEvents): Connection {
-  const told = setImmediate(() => on.lost(reason))
-  return { send: () => undefined, destroy: () => clearImmediate(told) }
+  const immediate = setImmediate(() => on.lost(reason))
+  return { send: () => undefined, destroy: () => clearImmediate(immediate) }
 }
 
 function dial(server: string, tls: TlsOptions | undefined): Socket {

@@ -2,7 +2,7 @@
 import type { EventEmitter } from 'node:events'
 import { fieldsOf } from '../../clients/foreign-data.ts'
 import { MandateError } from '../../errors.ts'
-import { NOT_SHOWN, invalidOption } from '../../input/invalid-option.ts'
+import { REDACTED, invalidOption } from '../../input/invalid-option.ts'
 import { isRecord } from '../../input/values.ts'
 import { warnOnce } from '../guard.ts'
 import { NO_ACTIVE_TRANSACTION } from './checks.ts'
@@ -27,7 +27,7 @@ export interface PostgresGuardPool {
 export function rowsOf(result: { readonly rows: readonly unknown[] }): readonly unknown[] {
   if (Array.isArray(result?.rows)) return result.rows
   if (Array.isArray(result) && result.every(isRecord)) return result
-  throw invalidOption('client', NOT_SHOWN, 'one whose query() returns { rows }, or the rows themselves')
+  throw invalidOption('client', REDACTED, 'one whose query() returns { rows }, or the rows themselves')
 }
 
 /**
@@ -42,7 +42,7 @@ export async function assertInside(
   if (typeof client?.query !== 'function')
     throw invalidOption(
       'client',
-      NOT_SHOWN,
+      REDACTED,
       'a connection with query(text, values), such as a pg client. With an ORM, execute guard.sql(fence)',
     )
   // The server cannot detect a pool, because an idle one hands out the same connection every time.
@@ -55,7 +55,7 @@ export async function assertInside(
       | PromiseLike<unknown>
       | undefined
     if (locked === undefined)
-      throw invalidOption('client', NOT_SHOWN, 'one whose query() returns the promise of its result')
+      throw invalidOption('client', REDACTED, 'one whose query() returns the promise of its result')
     await locked
   } catch (error) {
     // The advice is a warning rather than a new error, because programs may rely on the code of the driver's error.
@@ -101,7 +101,7 @@ const protectedEmitters = new WeakSet<object>()
  * @throws INVALID_OPTIONS
  */
 export function protectPool(pool: PostgresGuardPool): void {
-  if (typeof pool?.on !== 'function') throw invalidOption('pool', NOT_SHOWN, 'a Pool of the pg package')
+  if (typeof pool?.on !== 'function') throw invalidOption('pool', REDACTED, 'a Pool of the pg package')
   const protect = (emitter: Pick<PostgresGuardPool, 'on'>): void => {
     if (!protectedEmitters.has(emitter)) emitter.on('error', () => undefined)
     protectedEmitters.add(emitter)

@@ -122,7 +122,7 @@ export class LeaseCandidacy<V extends VersionValue> {
     this.#update?.settle(false)
   }
 
-  #lookForRival(seen: LeaseSeen<V>): void {
+  #checkForRival(seen: LeaseSeen<V>): void {
     const alive = this.#lastSeen && signOfLife(this.#lastSeen, seen)
     this.#lastSeen = seen
     if (alive === undefined || alive.record === null || isOwn(alive.record, this.#host.settings)) return
@@ -134,8 +134,8 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 
   #step(input: LeaseInput<V>): void {
-    if (input.type === 'hint' && input.seen !== undefined) this.#lookForRival(input.seen)
-    if (input.type === 'read-done' && input.outcome.is === 'read') this.#lookForRival(input.outcome)
+    if (input.type === 'hint' && input.seen !== undefined) this.#checkForRival(input.seen)
+    if (input.type === 'read-done' && input.outcome.is === 'read') this.#checkForRival(input.outcome)
     const { clock } = this.#host.env
     const now = { monotonicMs: clock.monotonicMs(), elapsedMs: clock.elapsedMs.bind(clock) }
     const { state, effects } = stepLease({ ...this.#state, latency: this.#host.requests.latency }, input, now)
@@ -153,7 +153,7 @@ export class LeaseCandidacy<V extends VersionValue> {
           !isFailureElection(settings.election)
         )
           publish('mandate:slow-renewal', () => ({ election: settings.election, candidateId: settings.id }))
-        return this.#look(effect)
+        return this.#poll(effect)
       case 'write':
         return this.#take(effect)
       case 'arm':
@@ -191,7 +191,7 @@ export class LeaseCandidacy<V extends VersionValue> {
     this.#granted.reject(isDenied && hasRun ? passing(error) : error)
   }
 
-  #look({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
+  #poll({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
     this.#disarm('look')
     this.#asked = 'read'
     this.#answered = this.#read(timeoutMs).then(

@@ -66,7 +66,7 @@ class FollowLoop<V extends VersionValue> {
     this.#election = election
     this.#state = newFollower(host.settings)
     this.#watch = host.watches.share(election, (seen) => this.#hint(seen))
-    void this.#look()
+    void this.#poll()
   }
 
   add(on: ObserveEvents): () => void {
@@ -94,7 +94,7 @@ class FollowLoop<V extends VersionValue> {
     this.#watch.stop()
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { requests, settings } = this.#host
     this.#timer?.cancel()
     this.#isReading = true
@@ -113,28 +113,29 @@ class FollowLoop<V extends VersionValue> {
     if (this.#isReading) this.#hinted = seen === undefined ? 'somehow' : { to: seen.version }
     else if (seen !== undefined) this.#update({ is: 'read', ...seen })
     // While the store is failing, a hint does not shorten the delay between reads.
-    else if (this.#state.told?.is !== 'unknown') void this.#look()
+    else if (this.#state.told?.is !== 'unknown') void this.#poll()
   }
 
   #update(outcome: ReadOutcome<V>): void {
     if (this.#stopped.signal.aborted) return
     const { env, settings } = this.#host
     if (outcome.is === 'read') this.#watch.seen(outcome.version)
-    const { state, tell, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
+    const { state, tell: report, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
     this.#state = state
-    if (tell !== null) for (const on of this.#listeners) this.#deliver(on, tell)
+    if (report !== null) for (const on of this.#listeners) this.#deliver(on, report)
     this.#timer?.cancel()
     if (this.#stopped.signal.aborted) return
     // A hint that arrived during the read may refer to a later change than the result shows.
-    if (outcome.is === 'read' && !showsHint(this.#hinted, outcome.version)) void this.#look()
-    else this.#timer = env.clock.setTimer(between(env.random, ...againMs), () => void this.#look())
+    if (outcome.is === 'read' && !showsHint(this.#hinted, outcome.version)) void this.#poll()
+    else this.#timer = env.clock.setTimer(between(env.random, ...againMs), () => void this.#poll())
   }
 
-  #deliver(on: ObserveEvents, news: Followed): void {
+  #deliver(on: ObserveEvents, followed: Followed): void {
     try {
-      if (news.is === 'led') on.led({ id: news.id, token: news.token, metadata: news.metadata })
-      else if (news.is === 'vacant') on.vacant()
-      else on.unknown(news.cause)
+      if (followed.is === 'led')
+        on.led({ id: followed.id, token: followed.token, metadata: followed.metadata })
+      else if (followed.is === 'vacant') on.vacant()
+      else on.unknown(followed.cause)
     } catch (error) {
       this.#host.env.report({ during: 'observe event', error })
     }

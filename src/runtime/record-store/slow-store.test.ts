@@ -2,18 +2,18 @@
 import { expect, it } from 'vitest'
 import { fakeLeaseServer, type FakeRequest } from '../../../test/support/fake-lease-store.ts'
 import { recordSession } from '../../../test/support/record-session.ts'
-import { intervalsOf } from '../../lease/pace.ts'
+import { intervalsOf } from '../../lease/durations.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 
-const pace = intervalsOf({ leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2000 })
-const timing = { leaseMs: pace.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
+const durations = intervalsOf({ leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2000 })
+const timing = { leaseMs: durations.leaseMs, maxClockDrift: 0.001, tickMs: 1 }
 
 function world() {
   const clock = manualClock()
   const server = fakeLeaseServer(clock)
   const env = { clock, random: seededRandom(1), report: () => undefined }
-  const session = recordSession(server.connect('a'), env, { candidateId: 'a' }, { timing, ...pace })
+  const session = recordSession(server.connect('a'), env, { candidateId: 'a' }, { timing, ...durations })
   const heard: string[] = []
   /** Campaigns, and does so again after each loss. */
   const campaign = (): void => {

@@ -66,7 +66,7 @@ export class DeadSessions {
   #rewrite: Timer | undefined
   #isOutdated = false
   #unwatch: (() => void) | undefined
-  #firstLook: Promise<unknown> | undefined
+  #firstCheck: Promise<unknown> | undefined
 
   constructor(options: DeadSessionsOptions, session: Pick<Session, 'scope' | 'ticket'>) {
     this.#options = options
@@ -90,8 +90,8 @@ export class DeadSessions {
     const free = (dead: DeadNeighbour): Promise<void> =>
       release(this.#options, dead, this.#session.scope, this.#closed.signal)
     this.#unwatch ??= neighbours.watch((dead) => void free(dead))
-    this.#firstLook ??= neighbours.findDead().then((dead) => Promise.all(dead.map(free)))
-    await (signal === undefined ? this.#firstLook : orAborted(this.#firstLook, signal))
+    this.#firstCheck ??= neighbours.findDead().then((dead) => Promise.all(dead.map(free)))
+    await (signal === undefined ? this.#firstCheck : orAborted(this.#firstCheck, signal))
   }
 
   /**

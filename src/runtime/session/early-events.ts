@@ -4,14 +4,14 @@ import type { SessionEvents } from './store-driver.ts'
 export function earlyEvents(): { readonly on: SessionEvents; deliver(to: SessionEvents): void } {
   const early: ((on: SessionEvents) => void)[] = []
   let session: SessionEvents | undefined
-  const tell = (event: (on: SessionEvents) => void): void => {
+  const emit = (event: (on: SessionEvents) => void): void => {
     if (session === undefined) early.push(event)
     else event(session)
   }
   return {
     on: {
-      renewed: (renewal) => tell((on) => on.renewed(renewal)),
-      ended: (reason, cause) => tell((on) => on.ended(reason, cause)),
+      renewed: (renewal) => emit((on) => on.renewed(renewal)),
+      ended: (reason, cause) => emit((on) => on.ended(reason, cause)),
       handoverRequested: async (request) => session?.handoverRequested(request),
     },
     deliver: (to) => {

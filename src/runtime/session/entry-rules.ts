@@ -20,14 +20,14 @@ export interface EntryRules {
 export function entryProblem(
   request: CandidacyRequest,
   { capabilities, candidateId: id }: EntryRules,
-  isStanding: boolean,
+  isCampaigning: boolean,
 ): unknown {
   try {
     checkCandidacy(request, capabilities)
   } catch (error) {
     return error
   }
-  if (!isStanding) return undefined
+  if (!isCampaigning) return undefined
   return new MandateError(
     'DUPLICATE_ID',
     `candidate '${id}' is already a candidate in election '${request.election}' in this process; ` +

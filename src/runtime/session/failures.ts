@@ -1,4 +1,4 @@
-import { MandateError, isMandateError, messageOf, shown, kindOf } from '../../errors.ts'
+import { MandateError, isMandateError, messageOf, formatValue, kindOf } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import type { Random } from '../../seams/random.ts'
 import type { BackgroundFailure } from '../../contract/backend.ts'
@@ -66,7 +66,7 @@ export function wrongAnswer(
   answer: unknown,
   expected: string,
 ): MandateError<'INVALID_OPTIONS'> {
-  const got = Object(answer) === answer ? 'an object' : shown(answer)
+  const got = Object(answer) === answer ? 'an object' : formatValue(answer)
   const message = `${method}() of the driver resolved with ${got}: expected ${expected}`
   return new MandateError('INVALID_OPTIONS', message, { option: method, expected })
 }
@@ -83,17 +83,17 @@ const INCIDENT_GAP_MS = 600_000
  * an outage that turns into a refusal.
  */
 export function newFailures(clock: Clock): (error: unknown) => boolean {
-  const told = new Set<string | undefined>()
+  const reported = new Set<string | undefined>()
   let failedAtMs = 0
   return (error) => {
-    if (clock.monotonicMs() - failedAtMs > INCIDENT_GAP_MS) told.clear()
+    if (clock.monotonicMs() - failedAtMs > INCIDENT_GAP_MS) reported.clear()
     failedAtMs = clock.monotonicMs()
     const kind = kindOf(error)
     // Connection failures have many different messages for the same problem, so they are grouped by kind.
     const isOfConnection = kind === 'unreachable' || kind === 'unknown-host' || isTlsFailure(kind)
     const key = isOfConnection ? kind : messageOf(error).replaceAll(/\d+/g, '')
-    if (told.has(key) || told.size >= REPORTS_MAX) return false
-    told.add(key)
+    if (reported.has(key) || reported.size >= REPORTS_MAX) return false
+    reported.add(key)
     return true
   }
 }

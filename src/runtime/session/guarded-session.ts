@@ -19,12 +19,12 @@ export class GuardedSession implements Session {
   /** Undefined until the session is known to be lost. */
   ended: Promise<unknown> | undefined
   readonly ticket?: () => SessionTicket
-  readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly onRenewed?: (listener: (renewal: Renewal) => void) => void
   readonly releaseAtExit: (() => void) | undefined
   readonly #session: Session
   readonly #rules: EntryRules
   /** Keyed by election. The value identifies the candidacy, so that a late `leave` cannot remove its successor. */
-  readonly #standing = new Map<string, CandidacyEvents>()
+  readonly #candidacies = new Map<string, CandidacyEvents>()
 
   constructor(session: Session, rules: EntryRules) {
     this.#session = session
@@ -35,9 +35,9 @@ export class GuardedSession implements Session {
     if (ticket !== undefined) this.ticket = () => ticket.call(session)
     if (onRenewed === undefined) return
     const listeners: ((renewal: Renewal) => void)[] = []
-    this.onRenewed = (told) => {
+    this.onRenewed = (listener) => {
       // A driver accepts only one listener, but several elections share this session.
-      if (listeners.push(told) > 1) return
+      if (listeners.push(listener) > 1) return
       onRenewed.call(session, (renewal) => {
         for (const listener of listeners) listener(renewal)
       })
@@ -46,10 +46,10 @@ export class GuardedSession implements Session {
 
   enter(request: CandidacyRequest, on: CandidacyEvents): Candidacy {
     const { election } = request
-    const problem = entryProblem(request, this.#rules, this.#standing.has(election))
+    const problem = entryProblem(request, this.#rules, this.#candidacies.has(election))
     if (problem !== undefined) return refusedCandidacy(problem, on)
     const candidacy = this.#session.enter(request, this.#watching(election, on))
-    this.#standing.set(election, on)
+    this.#candidacies.set(election, on)
     return {
       get hasReported() {
         return candidacy.hasReported === true
@@ -98,6 +98,6 @@ export class GuardedSession implements Session {
   }
 
   #forget(election: string, on: CandidacyEvents): void {
-    if (this.#standing.get(election) === on) this.#standing.delete(election)
+    if (this.#candidacies.get(election) === on) this.#candidacies.delete(election)
   }
 }

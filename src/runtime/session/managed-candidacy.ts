@@ -77,7 +77,7 @@ export class ManagedCandidacy implements Candidacy {
   #acquiring: Promise<unknown> | undefined
   /** `claim.lost` was called before `acquire` resolved. */
   #isLost = false
-  #isToldToWait = false
+  #hasReportedWaiting = false
   #failure: OngoingFailure | undefined
   /** An operator's request that arrived before the win that it refers to. */
   #earlyRequest: OperatorRequest | undefined
@@ -86,7 +86,7 @@ export class ManagedCandidacy implements Candidacy {
   /** The pending checks of whether an operator's chosen successor is waiting, keyed by its id. */
   #targetChecks: Map<string, Promise<boolean | null | undefined>> | undefined
   /** The latest call of `isWaiting`. */
-  #question: Promise<unknown> = Promise.resolve()
+  #waitingQuery: Promise<unknown> = Promise.resolve()
   /** Only set if each election has its own lease. */
   #ownRenewal: Renewal | undefined
 
@@ -97,12 +97,12 @@ export class ManagedCandidacy implements Candidacy {
       [late]: this.#abort,
       waiting: () => {
         this.#failure = undefined
-        if (this.#isToldToWait || !this.#isAsking()) return
-        this.#isToldToWait = true
-        this.#tell(() => on.waiting())
+        if (this.#hasReportedWaiting || !this.#isAcquiring()) return
+        this.#hasReportedWaiting = true
+        this.#emit(() => on.waiting())
       },
       rivalIsAlive: (leader) => {
-        if (this.#isAsking()) this.#tell(() => on.rivalIsAlive?.(leader))
+        if (this.#isAcquiring()) this.#emit(() => on.rivalIsAlive?.(leader))
       },
       lost: (reason, cause) => this.#lost(reason, cause),
       renewed: (renewal) => {
@@ -128,24 +128,24 @@ export class ManagedCandidacy implements Candidacy {
 
   /** Calls `acquire` until the store grants or refuses the election. */
   async campaign(): Promise<void> {
-    const isNews = newFailures(this.#host.clock)
-    for (let tries = 1; this.#isAsking(); tries++) {
+    const isNewFailure = newFailures(this.#host.clock)
+    for (let tries = 1; this.#isAcquiring(); tries++) {
       this.#isLost = false
       const acquiring = this.#acquire()
       this.#acquiring = acquiring.catch(() => undefined)
       try {
         const token = await acquiring
-        if (!this.#isAsking()) return
+        if (!this.#isAcquiring()) return
         if (this.#isLost) continue
         checkToken(token)
         this.#failure = undefined
         this.#state = { is: 'granted', token }
         return this.proven()
       } catch (error) {
-        if (!this.#isAsking()) return
+        if (!this.#isAcquiring()) return
         this.#failure = { error, since: this.#failure?.since ?? this.#host.clock.wallMs() }
         if (isRefusal(error)) return void this.end('refused', error)
-        if (isNews(error)) this.#host.report(`campaign for '${this.claim.election}'`, error)
+        if (isNewFailure(error)) this.#host.report(`campaign for '${this.claim.election}'`, error)
         await this.#host.pause(tries)
       }
     }
@@ -167,17 +167,17 @@ export class ManagedCandidacy implements Candidacy {
     if (renewal === undefined) return this.#host.awaitProof(this)
     const { token } = this.#state
     this.#state = { is: 'held', token }
-    this.#tell(() => this.#on.won({ token, renewal }))
+    this.#emit(() => this.#on.won({ token, renewal }))
     if (this.#earlyRequest !== undefined) void this.handoverRequested(this.#earlyRequest)
   }
 
   renewed(renewal: Renewal): void {
-    if (this.holds) this.#tell(() => this.#on.renewed(renewal))
+    if (this.holds) this.#emit(() => this.#on.renewed(renewal))
   }
 
   #rankChanged(order: bigint): void {
     if (this.#state.is === 'granted') this.#state = { is: 'granted', token: order }
-    if (this.holds) this.#tell(() => this.#on.rankChanged?.(order))
+    if (this.holds) this.#emit(() => this.#on.rankChanged?.(order))
   }
 
   // ---- an operator's request ------------------------------------------------------------------------------------
@@ -191,7 +191,7 @@ export class ManagedCandidacy implements Candidacy {
     const waits = to === null || (await this.#checkTarget(to))
     if (waits === null || !this.#leads(token) || this.#on.handoverRequested === undefined) return undefined
     if (waits === false) return 'no-such-candidate'
-    this.#tell(() => this.#on.handoverRequested?.({ to }))
+    this.#emit(() => this.#on.handoverRequested?.({ to }))
     return 'told'
   }
 
@@ -212,8 +212,8 @@ export class ManagedCandidacy implements Candidacy {
 
   /** Sends one query at a time, because the engines handle only one, and an operator may ask during a transfer. */
   #waits(candidate: string, o: Cancellable): Promise<boolean | undefined> {
-    const answer = this.#question.then(() => this.#host.driver.isWaiting?.(this.claim, candidate, o))
-    this.#question = answer.catch(() => undefined)
+    const answer = this.#waitingQuery.then(() => this.#host.driver.isWaiting?.(this.claim, candidate, o))
+    this.#waitingQuery = answer.catch(() => undefined)
     return answer
   }
 
@@ -230,9 +230,9 @@ export class ManagedCandidacy implements Candidacy {
 
   async transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
     if (!this.holds || this.#host.driver.isWaiting === undefined) return 'refused'
-    const question = this.#waits(to, o).catch(() => false)
+    const query = this.#waits(to, o).catch(() => false)
     // The query changes nothing in the store, so the leadership continues if it goes unanswered.
-    if ((await this.#host.answer(question, o)) !== true || !this.holds) return 'refused'
+    if ((await this.#host.answer(query, o)) !== true || !this.holds) return 'refused'
     const left = await this.#host.answer(this.end('transferred', undefined, to), o)
     if (left === 'unknown') return 'unknown'
     // `was-not-holder` here means that the successor has left in the meantime, so the election is free.
@@ -262,12 +262,12 @@ export class ManagedCandidacy implements Candidacy {
   end(reason: LossReason, cause?: unknown, successor?: string): Promise<LeaveResult> {
     if (this.#state.is === 'over') return Promise.resolve('was-not-holder')
     const left = this.#giveBack(successor)
-    this.#tell(() => this.#on.ended(cause === undefined ? { reason } : { reason, cause }))
+    this.#emit(() => this.#on.ended(cause === undefined ? { reason } : { reason, cause }))
     return left
   }
 
   #lost(reason: LossReason | undefined, cause: unknown): void {
-    if (this.#isAsking()) this.#isLost = true
+    if (this.#isAcquiring()) this.#isLost = true
     // The caller has not been told of this win, so it has lost nothing, and the campaign continues.
     if (this.#state.is === 'granted') {
       this.#state = { is: 'asking' }
@@ -297,7 +297,7 @@ export class ManagedCandidacy implements Candidacy {
     // Wait for a pending `acquire`, so that a win in flight is released too.
     await (driver.releaseCancels === true ? undefined : this.#acquiring)
     if (this.#updating !== undefined) await this.#host.answer(this.#updating, {})
-    const isNews = newFailures(this.#host.clock)
+    const isNewFailure = newFailures(this.#host.clock)
     for (let tries = 1; !over.aborted; tries++) {
       try {
         const is = await driver.release(this.claim, { successor })
@@ -305,7 +305,7 @@ export class ManagedCandidacy implements Candidacy {
       } catch (error) {
         this.hasReported = true
         answer('unknown')
-        if (isNews(error))
+        if (isNewFailure(error))
           report(releaseOf(this.claim.election), over.aborted ? asOutage(error) : error, 'release')
         if (isForbidden(error)) return abandon(error)
         await pause(tries)
@@ -315,7 +315,7 @@ export class ManagedCandidacy implements Candidacy {
   }
 
   /** An error of the user's listener must not look like a failure of the store. */
-  #tell(event: () => void): void {
+  #emit(event: () => void): void {
     try {
       event()
     } catch (error) {
@@ -323,7 +323,7 @@ export class ManagedCandidacy implements Candidacy {
     }
   }
 
-  #isAsking(): boolean {
+  #isAcquiring(): boolean {
     return this.#state.is === 'asking'
   }
 }

@@ -47,7 +47,7 @@ export class ManagedSession implements Session {
   readonly scope: string
   readonly ticket?: () => SessionTicket
   /** Undefined if each election has its own lease. */
-  readonly onRenewed?: (told: (renewal: Renewal) => void) => void
+  readonly onRenewed?: (listener: (renewal: Renewal) => void) => void
   readonly releaseAtExit: (() => void) | undefined
   readonly #options: ManagedSessionOptions
   readonly #driver: SessionDriver
@@ -104,7 +104,7 @@ export class ManagedSession implements Session {
     // Every candidacy of the session may listen, so thousands of listeners are not a leak.
     allowManyListeners(this.#over.signal)
     this.#host = this.#hostOfCandidacies()
-    if (grantedMs !== undefined) this.onRenewed = (told) => void this.#renewalListeners.push(told)
+    if (grantedMs !== undefined) this.onRenewed = (listener) => void this.#renewalListeners.push(listener)
     if (ticket !== undefined) this.ticket = () => ticket.call(driver, this.#held())
     const { env, timing } = options
     this.#renewals = new SessionRenewals(
@@ -174,7 +174,7 @@ export class ManagedSession implements Session {
 
   /** Costs the same whether the session holds one election or ten thousand. */
   #renewed(renewal: Renewal): void {
-    for (const told of this.#renewalListeners) told(renewal)
+    for (const listener of this.#renewalListeners) listener(renewal)
     if (this.#renewalListeners.length === 0)
       for (const candidacy of this.#candidacies.values()) candidacy.renewed(renewal)
     const unproven = [...this.#unproven]

@@ -11,8 +11,8 @@ export class Observations {
   /** Reports nothing after `close`, even if the store still answers. */
   add(on: ObserveEvents, observe: (on: ObserveEvents) => Observation): Observation {
     let isOpen = true
-    const whileOpen = (tell: () => void): void => {
-      if (isOpen) tell()
+    const whileOpen = (emit: () => void): void => {
+      if (isOpen) emit()
     }
     const watch = observe({
       led: (leader) => whileOpen(() => on.led(leader)),

@@ -15,7 +15,7 @@ import { OwnNote } from './own-note.ts'
 import { orUndefined } from '../or-undefined.ts'
 
 /** How often the folder is read for new neighbours. The death of a known one is noticed immediately. */
-const LOOK_MS = 1000
+const POLL_MS = 1000
 /** A dead neighbour's note is kept for its successor until its session has certainly expired. */
 const KEEP_LEASES = 3
 const KEEP_MS = 60_000
@@ -66,7 +66,7 @@ export class FolderNeighbours implements Neighbours {
 
   watch(died: (neighbour: DeadNeighbour) => void): () => void {
     this.#listeners.add(died)
-    this.#timer ??= setInterval(() => void this.#probeAll().then(() => this.#report()), LOOK_MS).unref()
+    this.#timer ??= setInterval(() => void this.#probeAll().then(() => this.#report()), POLL_MS).unref()
     return () => {
       if (!this.#listeners.delete(died) || this.#listeners.size > 0) return
       clearInterval(this.#timer)

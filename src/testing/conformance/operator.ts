@@ -158,13 +158,13 @@ export const operator = theme('operator', ({ it, when }) => {
       await scene.disconnect(a)
       const stop = new AbortController()
       const request = { election: ELECTION, token: a.token, to: null }
-      const asking = begun(
+      const requesting = begun(
         backend.requestHandover?.(request, { signal: stop.signal }) ??
           assert.fail('it has requestHandover()'),
       )
       await scene.advance(scene.leaseMs)
       stop.abort()
-      await scene.refusal('a request with an aborted signal', asking, 'CANCELLED')
+      await scene.refusal('a request with an aborted signal', requesting, 'CANCELLED')
       assert.deepEqual(a.requests, [])
       await scene.reconnect(a)
     })

@@ -183,9 +183,9 @@ export class Scene implements Stage {
     { token, to = null }: { readonly token: bigint; readonly to?: string | null },
     withinMs?: number,
   ): Promise<OperatorAnswer> {
-    const asking = backend.requestHandover?.({ election: ELECTION, token, to }, {})
-    assert.ok(asking !== undefined, 'a backend with operatorRequests has requestHandover()')
-    return this.outcome('requestHandover()', asking, withinMs)
+    const requesting = backend.requestHandover?.({ election: ELECTION, token, to }, {})
+    assert.ok(requesting !== undefined, 'a backend with operatorRequests has requestHandover()')
+    return this.outcome('requestHandover()', requesting, withinMs)
   }
 
   advance(ms: number): Promise<void> {

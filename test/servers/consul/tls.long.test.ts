@@ -97,9 +97,9 @@ it('the command accepts the files as keys of its URL', async () => {
   })
   a.kill('SIGTERM')
   await a.ended
-  const said = await stage.finish([
+  const output = await stage.finish([
     ...['leader', 'billing', '--backend'],
     `consul://127.0.0.1:1/cli?tls-ca=${join(folder, 'absent.pem')}`,
   ])
-  expect(said).toMatchObject({ code: 78, stderr: expect.stringContaining('absent.pem') })
+  expect(output).toMatchObject({ code: 78, stderr: expect.stringContaining('absent.pem') })
 }, 60_000)

@@ -57,10 +57,10 @@ describe('users', () => {
     })
     const unused = await Promise.all(given)
     const key = Buffer.from('billing/x').toString('base64')
-    const look = async (): Promise<true | undefined> =>
+    const check = async (): Promise<true | undefined> =>
       (await ask('kv/range', { key }, unused.pop())).status === 401 ? true : undefined
     // Each read uses a token.
-    await eventually('the tokens to run out', look, { everyMs: 1000 })
+    await eventually('the tokens to run out', check, { everyMs: 1000 })
   }
 
   it('a user with the right to the prefix leads, and goes on when its auth token has run out', async () => {
@@ -321,10 +321,10 @@ it('a lease that the servers raise is reported once, and the granted lease count
   const election = candidate({ endpoints, ttlMs: 1000 })
   const leadership = await election.campaign()
   expect(leadership.remainingMs()).toBeGreaterThan(2000)
-  const told = election.failures
+  const reported = election.failures
     .map(({ error }) => String(error))
     .filter((text) => text.includes('grants leases'))
-  expect(told).toHaveLength(1)
+  expect(reported).toHaveLength(1)
 })
 
 it('an observer sees the newest leader, even if the store has compacted the events that it missed', async () => {

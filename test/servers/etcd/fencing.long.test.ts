@@ -34,19 +34,19 @@ const guard = () => etcdGuard({ endpoints: [`http://${address}`] })
 it('a leader that was paused past its lease cannot write, and its successor can', async () => {
   const child = spawn(process.execPath, [program, address, 'paused'], { stdio: ['pipe', 'pipe', 'inherit'] })
   ends.push(() => child.kill('SIGKILL'))
-  const told: string[] = []
-  createInterface({ input: child.stdout }).on('line', (line) => told.push(line))
-  await eventually('the child to lead', () => told.includes('leads') || undefined)
+  const reported: string[] = []
+  createInterface({ input: child.stdout }).on('line', (line) => reported.push(line))
+  await eventually('the child to lead', () => reported.includes('leads') || undefined)
   child.stdin.write('first\n')
-  await eventually('a write', () => told.includes('wrote first') || undefined)
+  await eventually('a write', () => reported.includes('wrote first') || undefined)
 
   child.kill('SIGSTOP')
   const next = await candidate('paused', 'next').campaign()
   await guard().write(fenceOf(next), [{ put: 'ledger', value: 'second' }])
   child.kill('SIGCONT')
   child.stdin.write('third\n')
-  await eventually('an answer', () => told[2])
-  expect(told).toEqual(['leads', 'wrote first', 'refused LEADERSHIP_LOST'])
+  await eventually('an answer', () => reported[2])
+  expect(reported).toEqual(['leads', 'wrote first', 'refused LEADERSHIP_LOST'])
   expect(await servers.etcdctl('get', 'ledger', '--print-value-only')).toBe('second')
 })
 

@@ -18,12 +18,12 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   // The store that comes back has a lower Raft term than this one.
   await servers.first.kill()
   await servers.first.restart()
-  const told: string[] = []
+  const reported: string[] = []
   const electionOf = (id: string) => {
     const backend = etcd({
       endpoints: servers.addresses,
       ttlMs: 2000,
-      onBackgroundFailure: ({ error }) => told.push(String(error)),
+      onBackgroundFailure: ({ error }) => reported.push(String(error)),
     })
     onTestFinished(() => backend.close())
     return createElection({ name: 'job', backend, candidate: { id } })
@@ -45,7 +45,7 @@ it('is reported by processes that knew it, and an observer shows no leader with 
   await first.lost
   const second = await election.campaign({ signal: AbortSignal.timeout(30_000) })
   expect(second.token).toBeLessThan(first.token)
-  expect(told.filter((text) => text.includes('Set tokenBase to at least'))).not.toEqual([])
+  expect(reported.filter((text) => text.includes('Set tokenBase to at least'))).not.toEqual([])
   await eventually('the observer to know that it knows nothing', () =>
     seen.at(-1) === 'unknown' ? true : undefined,
   )

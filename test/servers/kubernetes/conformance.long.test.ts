@@ -27,7 +27,7 @@ afterAll(async () => {
 
 const leaseMs = 3000
 /** Six candidates, an API server and its etcd share the machine, so the timing uses as much of a lease as possible. */
-const pace = { leaseMs, renewDeadlineMs: 2900, retryMs: 400 }
+const durations = { leaseMs, renewDeadlineMs: 2900, retryMs: 400 }
 const ownRecord = 'each election is a Lease of its own, renewed by requests of its own'
 const unseen = 'a Lease shows its holder only, and nobody who waits'
 const skip = [
@@ -77,7 +77,7 @@ playOnServers(
           kubernetes({
             kubeconfig: server.kubeconfig('admin', `http://${address}`, namespace),
             scope: 'test',
-            ...pace,
+            ...durations,
             clock,
             onBackgroundFailure: () => undefined,
           }),

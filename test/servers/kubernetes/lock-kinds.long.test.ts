@@ -20,8 +20,8 @@ afterAll(() => server.close())
 function ours(id: string, name: string, lock: LockKind) {
   const kubeconfig = server.kubeconfig('admin')
   // Uses as much of this short lease as possible, because the machine may be busy.
-  const pace = { leaseMs: 2000, renewDeadlineMs: 1900, retryMs: 300 }
-  const backend = kubernetes({ kubeconfig, lock, ...pace, onBackgroundFailure: () => undefined })
+  const durations = { leaseMs: 2000, renewDeadlineMs: 1900, retryMs: 300 }
+  const backend = kubernetes({ kubeconfig, lock, ...durations, onBackgroundFailure: () => undefined })
   const election = createElection({ name, backend, candidate: { id } })
   onTestFinished(() => election.close())
   return { election, backend }

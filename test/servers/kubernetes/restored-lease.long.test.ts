@@ -12,8 +12,8 @@ it('a standby waits for the leader that it saw, although the copy names no holde
   onTestFinished(() => proxy.close())
   const candidate = (id: string, port: number) => {
     const kubeconfig = server.kubeconfig('admin', `https://127.0.0.1:${port}`)
-    const pace = { leaseMs: 6000, renewDeadlineMs: 5700, retryMs: 300 }
-    const backend = kubernetes({ kubeconfig, ...pace, onBackgroundFailure: () => undefined })
+    const durations = { leaseMs: 6000, renewDeadlineMs: 5700, retryMs: 300 }
+    const backend = kubernetes({ kubeconfig, ...durations, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend, candidate: { id } })
     onTestFinished(() => election.close())
     return election

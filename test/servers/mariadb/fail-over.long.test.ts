@@ -116,8 +116,8 @@ it.each([
 })
 
 it('waits a lease at a server that was read-only, because another one may have elected a leader', async () => {
-  const told: string[] = []
-  const onBackgroundFailure = ({ error }: { error: unknown }): void => void told.push(String(error))
+  const reported: string[] = []
+  const onBackgroundFailure = ({ error }: { error: unknown }): void => void reported.push(String(error))
   const own = mysql({ database: urlOf(address.address), leaseMs, onBackgroundFailure })
   const [first, second] = [candidate('demoted'), createElection({ name: 'demoted', backend: own })]
   await first.campaign()
@@ -125,7 +125,7 @@ it('waits a lease at a server that was read-only, because another one may have e
   const operator = await primary.client()
   await operator.query('SET GLOBAL read_only = 1')
   const next = new Promise((resolve) => void second.lead(async () => resolve(1)).catch(() => undefined))
-  await expect.poll(() => told.join()).toContain('is read-only')
+  await expect.poll(() => reported.join()).toContain('is read-only')
   const promotedAt = performance.now()
   await operator.query('SET GLOBAL read_only = 0')
   await next
@@ -176,17 +176,17 @@ it.each([
   ['MIXED', 0],
 ])('with binlog_format=%s, the number of reports is %i', async (format, count) => {
   await (await primary.client()).query(`SET GLOBAL binlog_format = ${format}`)
-  const told: string[] = []
+  const reported: string[] = []
   const election = createElection({
     name: 'format',
     backend: mysql({
       database: urlOf(address.address),
-      onBackgroundFailure: ({ error }) => void told.push(String(error)),
+      onBackgroundFailure: ({ error }) => void reported.push(String(error)),
     }),
   })
   await (await election.campaign()).resign()
   await election.close()
-  expect(told.filter((text) => text.includes('binlog_format'))).toHaveLength(count)
+  expect(reported.filter((text) => text.includes('binlog_format'))).toHaveLength(count)
 })
 
 it('is not delayed by the dead connections of a pool', async () => {

@@ -174,12 +174,13 @@ describe('postgres()', () => {
   it('reports tables of the same name that another search_path finds', async () => {
     await server.run(`CREATE SCHEMA blue; ${postgresSchema('blue.twice')}`)
     const toldBy = async (prefix: string): Promise<readonly string[]> => {
-      const told: string[] = []
-      const onBackgroundFailure = ({ error }: { readonly error: unknown }) => void told.push(String(error))
+      const reported: string[] = []
+      const onBackgroundFailure = ({ error }: { readonly error: unknown }) =>
+        void reported.push(String(error))
       const election = candidate({ database: server.url, prefix, onBackgroundFailure })
       await election.campaign()
       await election.close()
-      return told
+      return reported
     }
     expect(await toldBy('twice')).toEqual([expect.stringMatching(/tables in blue .* prefix=public\.twice$/)])
     expect(await toldBy('blue.twice')).toEqual([])

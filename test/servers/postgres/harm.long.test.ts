@@ -84,11 +84,11 @@ describe('postgres()', () => {
     'names the prefix if the application has its own table of that name: %s',
     async (table) => {
       await server.run(`CREATE TABLE own_${table}_${table} (id text PRIMARY KEY)`)
-      const told: string[] = []
-      const tell = (error: unknown): void => void told.push(String(error))
-      const election = candidate({ prefix: `own_${table}`, onBackgroundFailure: ({ error }) => tell(error) })
-      election.campaign().catch(tell)
-      await expect.poll(() => told.join(), { timeout: 20_000 }).toContain('`prefix` has other columns')
+      const reported: string[] = []
+      const emit = (error: unknown): void => void reported.push(String(error))
+      const election = candidate({ prefix: `own_${table}`, onBackgroundFailure: ({ error }) => emit(error) })
+      election.campaign().catch(emit)
+      await expect.poll(() => reported.join(), { timeout: 20_000 }).toContain('`prefix` has other columns')
       await election.close()
     },
   )

@@ -83,11 +83,11 @@ describe('the guard beside the election', () => {
   })
 
   it('reports once that a transaction keeps the successor waiting', async () => {
-    const told: string[] = []
+    const reported: string[] = []
     const backend = postgres({
       database: server.url,
       leaseMs: 1000,
-      onBackgroundFailure: ({ error }) => void told.push(String(error)),
+      onBackgroundFailure: ({ error }) => void reported.push(String(error)),
     })
     const [first, second] = [candidate('held'), createElection({ name: 'held', backend })]
     const leadership = await first.campaign()
@@ -95,7 +95,7 @@ describe('the guard beside the election', () => {
     await postgresGuard({ elections: 'mandate', idleMs: 0 }).check(client, fenceOf(leadership))
     await first.close()
     const next = second.campaign()
-    const reports = () => told.filter((text) => text.includes("nobody leads 'held'"))
+    const reports = () => reported.filter((text) => text.includes("nobody leads 'held'"))
     await expect.poll(reports, { timeout: 30_000 }).toHaveLength(1)
     await client.query('COMMIT')
     await next

@@ -302,9 +302,9 @@ it.each([
   [{ nodeClientOptions: login }, 'rejects the credentials: WRONGPASS'],
   [{ sentinelClientOptions: login }, 'rejects the credentials: All sentinels'],
   [{ name: 'other' }, 'check the name'],
-])('a sentinel of redis with %j does not blame a dead sentinel', async (more, said) => {
+])('a sentinel of redis with %j does not blame a dead sentinel', async (more, output) => {
   const election = await amongDeadSentinels(await sentinelOf(await keep(RedisServer.start())), more)
-  await expect(election.campaign()).rejects.toThrow(said)
+  await expect(election.campaign()).rejects.toThrow(output)
 })
 
 it('a server that starts without its data elects no leader while an earlier one may be alive', async () => {

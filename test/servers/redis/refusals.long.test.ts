@@ -30,7 +30,7 @@ function backendAt(database: string, leaseMs?: number): Backend {
 const campaignAt = (database: string) =>
   createElection({ name: 'billing', backend: backendAt(database), candidate: { id: 'a' } }).campaign()
 
-const told = async (text: RegExp): Promise<void> => {
+const reported = async (text: RegExp): Promise<void> => {
   await eventually(String(text), () => failures.some(({ error }) => text.test(String(error))) || undefined)
 }
 
@@ -95,7 +95,7 @@ it('warns of a policy that drops elections, and works with a full memory', async
     candidate: { id: 'a' },
   })
   const leadership = await election.campaign()
-  await told(/maxmemory-policy is allkeys-lru/)
+  await reported(/maxmemory-policy is allkeys-lru/)
   await server.operator.config('SET', 'maxmemory-policy', 'noeviction')
   const fill = async (): Promise<void> => {
     for (let key = 0; ; key++) await server.operator.set(`filler:${key}`, 'x'.repeat(10_000))

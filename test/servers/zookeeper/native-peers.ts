@@ -109,10 +109,10 @@ export class NativePeer {
 
   /** The times of its leaderships, each from `led` to the next `lost`. */
   leaderships(): LeadershipRecord[] {
-    const told = this.lines.filter(({ is }) => is !== 'who')
-    return told.flatMap(({ is, at }, index): LeadershipRecord[] => {
+    const reported = this.lines.filter(({ is }) => is !== 'who')
+    return reported.flatMap(({ is, at }, index): LeadershipRecord[] => {
       if (is !== 'led') return []
-      const until = Math.min(told[index + 1]?.at ?? Infinity, this.#killedAt, monotonicMs())
+      const until = Math.min(reported[index + 1]?.at ?? Infinity, this.#killedAt, monotonicMs())
       return [{ pid: this.#child.pid ?? -1, id: this.id, from: at, until }]
     })
   }

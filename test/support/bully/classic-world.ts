@@ -7,7 +7,7 @@ import type {
   ClassicEffect,
   ClassicInput,
   ClassicMessage,
-  ClassicNews,
+  ClassicNotification,
   ClassicRecord,
   Leadership,
 } from '../../../src/embedded/protocols/bully/classic/types.ts'
@@ -27,7 +27,7 @@ interface Words {
   readonly input: ClassicInput
   readonly message: ClassicMessage
   readonly record: ClassicRecord
-  readonly news: ClassicNews
+  readonly news: ClassicNotification
 }
 
 interface Peer extends WorldPeer<Words> {
@@ -99,7 +99,7 @@ export class ClassicWorld extends BullyWorld<Words, Peer> {
     this.happened.push({ at: this.now, peer: id, is: 'follows', reign })
   }
 
-  protected override told(peer: Peer, news: ClassicNews): void {
+  protected override told(peer: Peer, news: ClassicNotification): void {
     peer.news.push(news)
     if (news.type === 'opened') peer.isOpen = true
     if (news.type === 'granted' || news.type === 'risen') {

@@ -10,7 +10,7 @@ import type {
   BullyRecord,
   Exclusivity,
   SessionFacts,
-  SessionNews,
+  SessionNotification,
   Candidate,
   VoterView,
 } from '../../../src/embedded/protocols/bully/types.ts'
@@ -33,7 +33,7 @@ export class SinglePeer {
   now = 0
   bully: Bully
   readonly disk: BullyRecord[] = []
-  readonly news: SessionNews[] = []
+  readonly news: SessionNotification[] = []
   /** The last message of each type that was sent to a peer. */
   readonly sent = new Map<string, BullyMessage>()
   readonly #peers: number

@@ -18,7 +18,7 @@ import type {
   Exclusivity,
   Leadership,
   SessionFacts,
-  SessionNews,
+  SessionNotification,
 } from '../../../src/embedded/protocols/bully/types.ts'
 import { BullyWorld, type WorldOptions, type WorldPeer } from './bully-world.ts'
 
@@ -32,7 +32,7 @@ interface Quorum {
   readonly input: BullyInput
   readonly message: BullyMessage
   readonly record: BullyRecord
-  readonly news: SessionNews
+  readonly news: SessionNotification
 }
 
 interface Peer extends WorldPeer<Quorum> {
@@ -122,7 +122,7 @@ export class SmallWorld extends BullyWorld<Quorum, Peer> {
     return type
   }
 
-  protected override told(peer: Peer, news: SessionNews): void {
+  protected override told(peer: Peer, news: SessionNotification): void {
     if (news.type === 'support') {
       if (news.reply.type === 'keepalive-ack' && peer.holder !== null) acknowledged(peer.holder, news.reply)
       return

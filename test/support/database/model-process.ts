@@ -1,7 +1,7 @@
 import { databaseCapabilities, defineDatabase } from '../../../src/backends/database/define-database.ts'
 import type { DatabaseOptions, TableEnv } from '../../../src/backends/database/define-database.ts'
 import type { ElectionTable, SyncRequest } from '../../../src/backends/database/election-table.ts'
-import type { Notices } from '../../../src/backends/database/notices.ts'
+import type { Notifier } from '../../../src/backends/database/notifier.ts'
 import type { Backend, BackendCapabilities, BackgroundFailure } from '../../../src/contract/backend.ts'
 import { createElection, type Election } from '../../../src/election/election.ts'
 import type { ElectionOptions } from '../../../src/election/options.ts'
@@ -50,7 +50,7 @@ export class ModelProcess {
   /** The node that this process uses in a cluster such as Galera, whose nodes share their data but not their identity. */
   node = ''
   readonly #server: ModelServer
-  #notices: Notices | undefined
+  #notifier: Notifier | undefined
   #isCut = false
 
   constructor(
@@ -102,22 +102,22 @@ export class ModelProcess {
   }
 
   heal(): void {
-    if (this.#isCut) this.#notices?.received()
+    if (this.#isCut) this.#notifier?.received()
     this.#isCut = false
   }
 
   /** Gets a new connection without a break, which wakes all that listen for notices. */
   reconnect(): void {
-    this.#notices?.received()
+    this.#notifier?.received()
   }
 
   #connect(env: TableEnv, adapt: Adapter | undefined): ElectionTable {
-    const { notices } = env
-    const { listeners, hasNotices } = this.#server
-    const hear = (notice: string): void => this.#arrive(1, () => notices.received(notice))
-    this.#notices = notices
-    notices.arrive = hasNotices
-    if (hasNotices) listeners.add(hear)
+    const { notices: notifier } = env
+    const { listeners, hasNotices: hasNotifications } = this.#server
+    const hear = (notification: string): void => this.#arrive(1, () => notifier.received(notification))
+    this.#notifier = notifier
+    notifier.arrive = hasNotifications
+    if (hasNotifications) listeners.add(hear)
     const table = modelTable(this.#server, (operation, apply) => this.#send(operation, apply))
     return { ...table, ...adapt?.(table, env), close: async () => void listeners.delete(hear) }
   }

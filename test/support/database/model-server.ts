@@ -27,7 +27,7 @@ export class ModelServer {
   readonly rows = new Map<string, StoredRow>()
   /** The rows that an open transaction holds. Bids, releases and updates skip them. */
   readonly locked = new Set<string>()
-  readonly listeners = new Set<(notice: string) => void>()
+  readonly listeners = new Set<(notification: string) => void>()
   /** Like SQL tables, it knows when it is created for the first time. */
   hasExisted = false
   /** How far the router of the current request is ahead. */
@@ -38,10 +38,13 @@ export class ModelServer {
   #term = 1
   readonly #undo: { readonly atMs: number; readonly run: () => void }[] = []
 
-  constructor(clock: ManualClock, { hasIdentity = true, hasNotices = true, timeFrom }: ServerKind = {}) {
+  constructor(
+    clock: ManualClock,
+    { hasIdentity = true, hasNotices: hasNotifications = true, timeFrom }: ServerKind = {},
+  ) {
     this.clock = clock
     this.hasIdentity = hasIdentity
-    this.hasNotices = hasNotices
+    this.hasNotices = hasNotifications
     this.timeFrom = timeFrom
   }
 

@@ -182,7 +182,7 @@ function faultySession(host: SessionHost, fault: Fault): Session {
       return fault.observe?.(host, election, changed) ?? session.observe(election, changed)
     },
     close: (o) => session.close(o),
-    ...(sessionRenewals !== undefined && { onRenewed: (told) => void (renewAll = told) }),
+    ...(sessionRenewals !== undefined && { onRenewed: (reported) => void (renewAll = reported) }),
   }
 }
 
@@ -199,8 +199,8 @@ function enterWithFault(entry: Entry, fault: Fault): Candidacy {
     },
   }
   const on = { ...entry.on, ...fault.events?.(state) }
-  const unlessSilent = (tell: () => void): void => {
-    if (state.isSilent !== true) tell()
+  const unlessSilent = (emit: () => void): void => {
+    if (state.isSilent !== true) emit()
   }
   const candidacy = session.enter(
     { ...request, ...fault.request?.(request, entry) },

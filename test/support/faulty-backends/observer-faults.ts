@@ -42,8 +42,8 @@ export const observerFaults: Readonly<Record<string, FaultyBackend>> = {
     ],
     states: (on) => {
       let isFirst = true
-      const unlessFirst = (tell: () => void): void => {
-        if (!isFirst) tell()
+      const unlessFirst = (emit: () => void): void => {
+        if (!isFirst) emit()
         isFirst = false
       }
       return {

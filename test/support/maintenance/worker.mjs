@@ -4,7 +4,7 @@ import { writeSync } from 'node:fs'
 import { setTimeout as pause } from 'node:timers/promises'
 
 const now = () => Number(process.hrtime.bigint()) / 1e6
-const tell = (/** @type {object} */ line) =>
+const emit = (/** @type {object} */ line) =>
   writeSync(1, `${JSON.stringify({ pid: process.pid, ...line })}\n`)
 
 /**
@@ -16,7 +16,7 @@ async function work(facts, isValid, forMs = Infinity) {
   // The clock is read before each check, so the work was valid at every time that it reports.
   for (let until = from; isValid(); until = now()) {
     const isDone = until - from >= forMs
-    tell({ event: 'working', ...facts, from, until, isDone })
+    emit({ event: 'working', ...facts, from, until, isDone })
     if (isDone) return
     await pause(50)
   }
@@ -39,7 +39,7 @@ async function replica(choice) {
   )
 }
 
-tell({ event: 'start' })
+emit({ event: 'start' })
 if (process.argv[2] === undefined)
   await work({ kind: 'run', token: process.env['MANDATE_TOKEN'] }, () => true)
 else await replica(JSON.parse(process.argv[2]))

@@ -1,6 +1,6 @@
 /** Changes of the members that the random world asks for. */
 import type { PeerId } from '../../../src/embedded/protocols/quorum/types.ts'
-import { admission, changeObstacle, removalOf } from '../../../src/embedded/protocols/raft/members.ts'
+import { admission, changeBlocker, removalOf } from '../../../src/embedded/protocols/raft/members.ts'
 import { membersOf } from '../../../src/embedded/protocols/raft/state.ts'
 import type { Raft } from '../../../src/embedded/protocols/raft/state.ts'
 import type { Members } from '../../../src/embedded/protocols/raft/types.ts'
@@ -31,7 +31,7 @@ export function repaired(raft: Raft<string>, peers: Peers): Members | undefined 
   const { voters, learners, disks } = membersOf(raft)
   for (const { id, storage, alive } of peers) {
     const next = storage === undefined ? undefined : admission(raft, id, storage)
-    if (next !== undefined && changeObstacle(raft, next) === null) return next
+    if (next !== undefined && changeBlocker(raft, next) === null) return next
     const isMember = voters.includes(id) || learners.includes(id)
     if (storage === undefined && alive && !isMember)
       return { voters, learners: [...learners, id], ...(disks && { disks }) }
@@ -39,7 +39,7 @@ export function repaired(raft: Raft<string>, peers: Peers): Members | undefined 
   for (const ready of learners) {
     const rest = learners.filter((id) => id !== ready)
     const next = { voters: [...voters, ready], learners: rest, ...(disks && { disks }) }
-    if (changeObstacle(raft, next) === null) return next
+    if (changeBlocker(raft, next) === null) return next
   }
   return undefined
 }

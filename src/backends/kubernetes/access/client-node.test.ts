@@ -83,11 +83,11 @@ describe('a KubeConfig of @kubernetes/client-node', () => {
   it("reports a failed login with its reason, but without the program's arguments", async () => {
     const error = Object.assign(new Error('the session has expired\n'), { spawnargs: ['--secret=hunter2'] })
     const failing = { ...configured(() => ({})), applyToHTTPSOptions: () => Promise.reject(error) }
-    const told: unknown = await fromClientNode(failing).catch((thrown: unknown) => thrown)
+    const reported: unknown = await fromClientNode(failing).catch((thrown: unknown) => thrown)
     const reason = 'the KubeConfig provided no credentials: the session has expired'
     const details = { tried: [{ target: 'https://10.0.0.1:6443/', reason }] }
-    expect(told).toMatchObject({ code: 'BACKEND_UNAVAILABLE', message: reason, details })
-    expect(told).not.toHaveProperty('cause')
+    expect(reported).toMatchObject({ code: 'BACKEND_UNAVAILABLE', message: reason, details })
+    expect(reported).not.toHaveProperty('cause')
   })
 
   it('may use a name and a password', async () => {

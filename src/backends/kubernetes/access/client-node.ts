@@ -82,8 +82,8 @@ async function applied(config: KubeConfigLike): Promise<RequestOptions> {
 }
 
 function withoutLogin(config: KubeConfigLike, error: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
-  const said = messageOf(error)
-  const reason = `the KubeConfig provided no credentials: ${said.trim().slice(0, 500) || 'its login failed'}`
+  const message = messageOf(error)
+  const reason = `the KubeConfig provided no credentials: ${message.trim().slice(0, 500) || 'its login failed'}`
   const details = { tried: [{ target: config.getCurrentCluster()?.server ?? '', reason }] }
   // Leave out the cause. Node lists the program's arguments in it, and they may include a client secret.
   return new MandateError('BACKEND_UNAVAILABLE', reason, details)

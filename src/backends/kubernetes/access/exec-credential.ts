@@ -20,7 +20,7 @@ export interface ExecEntry {
   readonly cluster: Readonly<Record<string, unknown>> | undefined
 }
 
-export interface ExecSurroundings {
+export interface ExecEnv {
   readonly wallMs: () => number
   /** Kills a running credential program when it aborts. */
   readonly ended?: AbortSignal | undefined
@@ -39,7 +39,7 @@ const EARLY_MS = 30_000
 
 export function execCredentials(
   entry: ExecEntry,
-  { wallMs, ended, onSlow }: ExecSurroundings,
+  { wallMs, ended, onSlow }: ExecEnv,
 ): (o: { readonly renew: boolean }) => Promise<Credentials> {
   let wasSlow = false
   const isSlow = (printed: string): void => {

@@ -2,9 +2,9 @@ import { isMandateError, MandateError } from '../../../errors.ts'
 import type { ClusterAccess } from './access.ts'
 import { fromClientNode, type KubeConfigLike } from './client-node.ts'
 import { inCluster, missingToken } from './in-cluster.ts'
-import { fromKubeconfig, type KubeconfigSurroundings } from './kubeconfig.ts'
+import { fromKubeconfig, type KubeconfigEnv } from './kubeconfig.ts'
 
-export interface AccessRequest extends KubeconfigSurroundings {
+export interface AccessRequest extends KubeconfigEnv {
   readonly kubeconfig?: string | KubeConfigLike | undefined
 }
 

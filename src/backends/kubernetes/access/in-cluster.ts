@@ -7,7 +7,7 @@ import { freshFile } from './fresh-file.ts'
 
 export const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount'
 
-export interface Surroundings {
+export interface InClusterEnv {
   readonly env: Readonly<Record<string, string | undefined>>
   /** Monotonic, in ms. */
   readonly nowMs: () => number
@@ -16,7 +16,7 @@ export interface Surroundings {
 }
 
 /** Returns undefined outside a pod, and in a pod without a service account. */
-export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: Surroundings): ClusterAccess | undefined {
+export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: InClusterEnv): ClusterAccess | undefined {
   const host = env['KUBERNETES_SERVICE_HOST'] ?? ''
   const port = env['KUBERNETES_SERVICE_PORT'] ?? ''
   const token = freshFile(join(folder, 'token'), nowMs)
@@ -37,7 +37,7 @@ export function inCluster({ env, nowMs, folder = SERVICE_ACCOUNT }: Surroundings
 }
 
 /** Explains why a pod's service account token cannot be read. Returns undefined if it can, and outside a pod. */
-export function missingToken({ env, folder = SERVICE_ACCOUNT }: Surroundings): string | undefined {
+export function missingToken({ env, folder = SERVICE_ACCOUNT }: InClusterEnv): string | undefined {
   try {
     if (env['KUBERNETES_SERVICE_HOST']) readFileSync(join(folder, 'token'))
     return undefined

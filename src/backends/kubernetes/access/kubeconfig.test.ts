@@ -209,15 +209,15 @@ describe('a kubeconfig', () => {
 
   it('gives its exec program the cluster if the entry requests it', async () => {
     const print = `echo "{\\"status\\":{\\"token\\":\\"$(echo "$KUBERNETES_EXEC_INFO" | base64 -w0)\\"}}"`
-    const told = async (asks: boolean): Promise<unknown> => {
+    const reported = async (asks: boolean): Promise<unknown> => {
       const exec = JSON.stringify({ command: 'sh', args: ['-c', print], provideClusterInfo: asks })
       const access = await read(file('config', config(`{ exec: ${exec} }`)))
       const { authorization = '' } = (await shown(access)) ?? {}
       const info = JSON.parse(atob(authorization.replace('Bearer ', ''))) as { spec: { cluster?: unknown } }
       return info.spec.cluster
     }
-    expect(await told(true)).toMatchObject({ server: 'https://10.0.0.1:6443/' })
-    expect(await told(false)).toBeUndefined()
+    expect(await reported(true)).toMatchObject({ server: 'https://10.0.0.1:6443/' })
+    expect(await reported(false)).toBeUndefined()
   })
 
   it('keeps values as strings even if YAML would read them as numbers, booleans or dates', async () => {

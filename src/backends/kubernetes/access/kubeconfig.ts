@@ -10,12 +10,12 @@ import { namedExports } from '../../../system/named-exports.ts'
 import { decodeLines, oneDocument, yamlProblem } from '../../../input/text-file.ts'
 import { ApiFailure } from '../api-failure.ts'
 import type { ClusterAccess } from './access.ts'
-import { execCredentials, type ExecEntry, type ExecSurroundings } from './exec-credential.ts'
+import { execCredentials, type ExecEntry, type ExecEnv } from './exec-credential.ts'
 import { freshFile } from './fresh-file.ts'
 import { readFileOrPipe } from '../../../system/files/stat-workaround.ts'
 import { isRecord } from '../../../input/values.ts'
 
-export interface KubeconfigSurroundings extends ExecSurroundings {
+export interface KubeconfigEnv extends ExecEnv {
   readonly env: Readonly<Record<string, string | undefined>>
   readonly nowMs: () => number
   /** @default the `current-context` of the files */
@@ -40,7 +40,7 @@ interface Merged {
 /**
  * Resolves with undefined if no file exists. @throws INVALID_OPTIONS for a file that cannot be used, with the reason
  */
-export async function fromKubeconfig(o: KubeconfigSurroundings): Promise<ClusterAccess | undefined> {
+export async function fromKubeconfig(o: KubeconfigEnv): Promise<ClusterAccess | undefined> {
   // The content holds credentials, so the error must not show it.
   if (isKubeconfig(o.env['KUBECONFIG'] ?? '')) {
     const message =
@@ -229,7 +229,7 @@ function entryOf(merged: Merged, list: keyof typeof LISTS, name: string): Entry 
   )
 }
 
-function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigSurroundings): ClusterAccess['credentials'] {
+function credentialsOf(user: Entry, cluster: Entry, o: KubeconfigEnv): ClusterAccess['credentials'] {
   const { fields } = user
   // As with kubectl, the exec program runs only for a user without other credentials.
   const has = (...keys: readonly string[]): boolean => keys.some((key) => Boolean(textIn(fields, key)))

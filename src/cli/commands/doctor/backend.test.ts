@@ -63,7 +63,7 @@ it.each([
   ['mysql', ['5.5.62', '5.7.20'], ['8.0.33', '10.11.18-MariaDB', '5.5.5-10.6.4-MariaDB']],
 ])('recognizes the versions of %s that are too old', (store, old, recent) => {
   const description = describeUrl(`${store}://127.0.0.1`, '/', [])!
-  expect([...old, ...recent].filter((told) => !versionCheck(description, told).ok)).toEqual(old)
+  expect([...old, ...recent].filter((reported) => !versionCheck(description, reported).ok)).toEqual(old)
 })
 
 it('waits for a store that refuses to elect right after it has started', async () => {

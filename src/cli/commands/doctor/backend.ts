@@ -3,9 +3,9 @@ import type { Backend, BackgroundFailure, Guarantee } from '../../../contract/ba
 import { isMandateError, type MandateError } from '../../../errors.ts'
 import { createElection } from '../../../election/election.ts'
 import type { Election } from '../../../election/election.ts'
-import { tell } from '../../terminal/streams.ts'
+import { printNotice } from '../../terminal/streams.ts'
 import { readable } from '../../terminal/error-text.ts'
-import { ANSWER_LIMIT_MS, answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { REQUEST_TIMEOUT_MS, requestTimeoutOf, silence } from '../../diagnosis/read-only-backend.ts'
 import { hasStatus } from '../../diagnosis/quorum-watch.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
@@ -27,7 +27,7 @@ export async function elects(
 ): Promise<Check> {
   const election = createElection({ name: name ?? TEST_ELECTION, backend, logger: false, ...terms })
   const { leaseMs = backend.timing.leaseMs } = terms
-  const limitMs = answerLimitOf(backend)
+  const limitMs = requestTimeoutOf(backend)
   const signal = AbortSignal.timeout(limitMs)
   const startMs = performance.now()
   const isQuiet = (): boolean => lastFailure()?.activity === 'await-lease'
@@ -91,8 +91,8 @@ async function win(
     const state = await election.current({ signal: AbortSignal.timeout(HELD_ASK_MS) }).catch(() => undefined)
     if (state?.type !== 'led' && !isQuiet()) throw error
     const why = isQuiet() ? 'the server was just started' : 'an earlier test election is still held'
-    tell(`${why}, so the test waits for up to a lease (${Math.ceil(leaseMs / 1000)} s)`)
-    return election.campaign({ signal: AbortSignal.timeout(ANSWER_LIMIT_MS + leaseMs) })
+    printNotice(`${why}, so the test waits for up to a lease (${Math.ceil(leaseMs / 1000)} s)`)
+    return election.campaign({ signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS + leaseMs) })
   }
 }
 

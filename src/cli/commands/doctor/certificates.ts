@@ -1,5 +1,5 @@
 import type { BackendDescription } from '../../../url/description.ts'
-import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
+import { REQUEST_TIMEOUT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, failed, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import { backendKind } from '../../../url/kinds.ts'
@@ -24,7 +24,7 @@ export async function certificates(description: BackendDescription): Promise<rea
 
 /** Checks the client certificate. Unusable credentials are left to the `backend` check, which reports them. */
 async function ofClient(description: BackendDescription): Promise<readonly Check[]> {
-  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
   try {
     const client = await backendKind(description)?.doctor?.clientCertificate?.(description, signal)
     if (client?.pem === undefined) return []

@@ -15,7 +15,7 @@ const LOG_SHARE = 0.8
 const ROUND_TRIPS = 4
 /** A Raft follower needs two more, because it asks its leader, which confirms the quorum. */
 const RAFT_ROUND_TRIPS = 6
-const LOOKS = 3
+const SAMPLES = 3
 
 export async function clusterChecks(
   backend: EmbeddedBackend<Guarantee>,
@@ -23,7 +23,7 @@ export async function clusterChecks(
 ): Promise<{ readonly checks: readonly Check[]; readonly running: readonly string[] }> {
   let fastestMs = Infinity
   let view!: ClusterView
-  for (let look = 0; look < LOOKS; look++) {
+  for (let sample = 0; sample < SAMPLES; sample++) {
     const startMs = performance.now()
     view = await statusOf(backend, {})
     fastestMs = Math.min(fastestMs, performance.now() - startMs)

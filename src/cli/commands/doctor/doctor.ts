@@ -13,10 +13,10 @@ import { checkElectionName } from '../../config/election-name.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import { hasStatus } from '../../diagnosis/quorum-watch.ts'
 import { readable } from '../../terminal/error-text.ts'
-import { askedServers, tellMistake } from '../../diagnosis/read-only-backend.ts'
+import { askedServers, reportMistake } from '../../diagnosis/read-only-backend.ts'
 import { checkTimes } from '../run/times.ts'
 import { hideSecrets } from '../../../input/secrets.ts'
-import { print, printJson, tell } from '../../terminal/streams.ts'
+import { print, printJson, printNotice } from '../../terminal/streams.ts'
 import { table } from '../../terminal/table.ts'
 import { elects } from './backend.ts'
 import { clusterChecks } from './cluster.ts'
@@ -86,10 +86,10 @@ async function backendChecks(
   try {
     const client = forDoctor(description)
     let last: BackgroundFailure | undefined
-    const onBackgroundFailure = (failure: BackgroundFailure): void => tellMistake((last = failure))
+    const onBackgroundFailure = (failure: BackgroundFailure): void => reportMistake((last = failure))
     const backend = await backendFrom(client, {
       onBackgroundFailure,
-      warn: tell,
+      warn: printNotice,
       leaseMs: terms.leaseMs,
       moduleLimitMs: MODULE_LIMIT_MS,
     })

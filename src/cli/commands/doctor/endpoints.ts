@@ -7,7 +7,7 @@ import { backendKind } from '../../../url/kinds.ts'
 import { bad, good, type Check } from '../../diagnosis/check.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
-const ANSWER_MS = 3000
+const REQUEST_TIMEOUT_MS = 3000
 
 /** Returns undefined if all endpoints answer and belong to one cluster, or if none answers. */
 export async function endpoints(description: BackendDescription): Promise<Check | undefined> {
@@ -43,7 +43,7 @@ async function scopeAt(description: BackendDescription): Promise<string> {
     warn: () => undefined,
   })
   try {
-    const { observer } = await backend.shareObserver({ signal: AbortSignal.timeout(ANSWER_MS) })
+    const { observer } = await backend.shareObserver({ signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS) })
     return observer.scope
   } finally {
     await backend.close()

@@ -5,7 +5,7 @@ import { createElection, type Election } from '../../../election/election.ts'
 import { isForbidden } from '../../../runtime/session/failures.ts'
 import { timeLimit } from '../../../waiting/within.ts'
 import type { Check } from '../../diagnosis/check.ts'
-import { answerLimitOf } from '../../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf } from '../../diagnosis/read-only-backend.ts'
 import { readable } from '../../terminal/error-text.ts'
 
 /**
@@ -18,7 +18,7 @@ export async function failureReportCheck(
   probe: 'read' | 'campaign' = 'read',
 ): Promise<Check | undefined> {
   const sideName = failureElectionName(name)
-  const signal = timeLimit(answerLimitOf(backend))
+  const signal = timeLimit(requestTimeoutOf(backend))
   let side: Election<Guarantee> | undefined
   try {
     side = createElection({ name: sideName, backend, logger: false })

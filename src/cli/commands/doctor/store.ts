@@ -2,7 +2,7 @@
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import type { StoreFacts } from '../../../contract/store-facts.ts'
 import type { BackendDescription } from '../../../url/description.ts'
-import { ANSWER_LIMIT_MS } from '../../diagnosis/read-only-backend.ts'
+import { REQUEST_TIMEOUT_MS } from '../../diagnosis/read-only-backend.ts'
 import { bad, good } from '../../diagnosis/check.ts'
 import type { Check } from '../../diagnosis/check.ts'
 import { backendKind } from '../../../url/kinds.ts'
@@ -10,10 +10,10 @@ import { backendKind } from '../../../url/kinds.ts'
 /** This allows for a slow response, and for HTTP dates being precise only to the second. */
 const CLOCK_OFF_MS = 5000
 
-export function versionCheck(description: BackendDescription, told: string, product?: string): Check {
+export function versionCheck(description: BackendDescription, version: string, product?: string): Check {
   const tooOld = backendKind(description)?.doctor?.tooOld
-  const found = `${product ?? description.type} ${told}`
-  return tooOld?.versions.test(told) === true
+  const found = `${product ?? description.type} ${version}`
+  return tooOld?.versions.test(version) === true
     ? bad('version', `${found} is too old`, tooOld.fix)
     : good('version', found)
 }
@@ -28,13 +28,13 @@ function connectionsCheck({ login, open, limit }: NonNullable<StoreFacts['connec
 
 /** Returns no checks if the store reports nothing. `elects` shows whether it can be used. */
 export async function storeChecks(description: BackendDescription): Promise<readonly Check[]> {
-  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
-  const asking = backendKind(description)?.doctor?.facts?.(description, signal)
-  if (asking === undefined) return []
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+  const requesting = backendKind(description)?.doctor?.facts?.(description, signal)
+  if (requesting === undefined) return []
   // The SQL clients ignore abort signals, so the wait has to be bounded here.
-  const facts = await settledOrAborted(asking, signal).catch(() => undefined)
-  const { version: told, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
-  const checks = told === undefined ? [] : [versionCheck(description, told, facts?.product)]
+  const facts = await settledOrAborted(requesting, signal).catch(() => undefined)
+  const { version, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
+  const checks = version === undefined ? [] : [versionCheck(description, version, facts?.product)]
   if (connections !== undefined) checks.push(connectionsCheck(connections))
   for (const { name, found, fix } of problems) checks.push(bad(name, found, fix))
   if (Number.isNaN(wallMs)) return checks
@@ -53,9 +53,9 @@ export async function leadingCheck(
   description: BackendDescription,
   election: string,
 ): Promise<Check | undefined> {
-  const signal = AbortSignal.timeout(ANSWER_LIMIT_MS)
-  const asking = backendKind(description)?.doctor?.missingRules?.(description, election, signal)
-  const rules = (await asking?.catch(() => undefined)) ?? []
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+  const requesting = backendKind(description)?.doctor?.missingRules?.(description, election, signal)
+  const rules = (await requesting?.catch(() => undefined)) ?? []
   if (rules.length === 0) return undefined
   const found = [`warning: this account can read '${election}', but cannot lead it`, ...rules].join('\n')
   return { ...good('permissions', found), fix: 'if candidates use it, add the rules below to its Role' }

@@ -12,10 +12,10 @@ import { checkElectionName } from '../../config/election-name.ts'
 import { openReader } from '../../diagnosis/read-only-backend.ts'
 import { jobSettings } from '../../operator/settings.ts'
 import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
-import { print, printJson, tell } from '../../terminal/streams.ts'
+import { print, printJson, printNotice } from '../../terminal/streams.ts'
 import { describeDismissal, describeJob } from './describe.ts'
 import { actOnCommand } from './remote-command.ts'
-import { done, LOOK_MS, RemoteJob, type JobResult } from './remote-job.ts'
+import { done, POLL_MS, RemoteJob, type JobResult } from './remote-job.ts'
 import { triggerAndWait } from './trigger.ts'
 import { timeText } from '../../terminal/time-text.ts'
 
@@ -54,7 +54,7 @@ export async function job(context: CommandContext): Promise<number> {
         : remote.readCommand())
       printJson('job', version, { action, name, outcome, job: after })
     }
-    if (code !== exitCode.done) tell(text)
+    if (code !== exitCode.done) printNotice(text)
     else if (!wantsJson(context)) print(action === 'show' ? text : printable(text))
     return code
   } finally {
@@ -88,8 +88,8 @@ async function cancelJob(remote: RemoteJob, waitMs: number): Promise<JobResult> 
       `job '${job}' was not running. Any retry or trigger that was waiting is withdrawn`,
     )
   const run = `the run of ${timeText(tick)} on '${replica}'`
-  tell(`asked ${run} to stop. Its work gets one lease for that`)
-  for (const untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(LOOK_MS)) {
+  printNotice(`asked ${run} to stop. Its work gets one lease for that`)
+  for (const untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(POLL_MS)) {
     const record = await remote.readAgain()
     if (record !== undefined && (record.outcome !== 'running' || record.token !== token))
       return done('cancelled', `${run} ${endOf(before, record)}`)

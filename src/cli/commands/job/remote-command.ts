@@ -6,7 +6,7 @@ import { withCommandForgotten, withFailureDismissed } from '../../../jobs/comman
 import type { CommandRecord, StoredCommand } from '../../../jobs/command-record.ts'
 import { standingFailure } from '../../../jobs/dismissal.ts'
 import { timeLimit } from '../../../waiting/within.ts'
-import { answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf, silence } from '../../diagnosis/read-only-backend.ts'
 import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
 import { describeDismissal, describeJob } from './describe.ts'
 import { done, type JobResult, type RemoteJob } from './remote-job.ts'
@@ -45,7 +45,7 @@ async function change(
   { backend, name, candidate }: RemoteJob,
   changed: (record: StoredCommand, nowMs: number) => StoredCommand,
 ): Promise<JobResult | undefined> {
-  const limitMs = answerLimitOf(backend) + CHANGE_LEASES * backend.timing.leaseMs
+  const limitMs = requestTimeoutOf(backend) + CHANGE_LEASES * backend.timing.leaseMs
   const busy = (where: string): JobResult => ({
     outcome: 'late',
     code: exitCode.notElected,

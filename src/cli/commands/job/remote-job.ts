@@ -18,11 +18,11 @@ import { timeLimit } from '../../../waiting/within.ts'
 import { DeadLeaders } from '../../diagnosis/dead-leaders.ts'
 import { readConfirmed } from '../../diagnosis/dead-runs.ts'
 import { ignoreRefusal } from '../../diagnosis/job-reports.ts'
-import { answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf, silence } from '../../diagnosis/read-only-backend.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 
 /** The pause between two reads while a command waits. */
-export const LOOK_MS = 250
+export const POLL_MS = 250
 const JOBS_NAMED_MAX = 10
 
 export interface JobResult {
@@ -139,7 +139,7 @@ export class RemoteJob {
   }
 
   async #ask<T>(request: (signal: AbortSignal) => Promise<T>): Promise<T> {
-    const limitMs = answerLimitOf(this.backend)
+    const limitMs = requestTimeoutOf(this.backend)
     const signal = timeLimit(limitMs)
     try {
       // An embedded cluster would otherwise be dialled anew for each read.

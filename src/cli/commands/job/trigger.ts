@@ -3,9 +3,9 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { formatDuration, roughDuration } from '../../../input/duration.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/record.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
-import { tell } from '../../terminal/streams.ts'
+import { printNotice } from '../../terminal/streams.ts'
 import { timeText } from '../../terminal/time-text.ts'
-import { LOOK_MS, type JobResult, type RemoteJob } from './remote-job.ts'
+import { POLL_MS, type JobResult, type RemoteJob } from './remote-job.ts'
 
 /**
  * `waitMs` limits each period without progress. There is no limit on the run itself, or on the delay before a retry.
@@ -17,8 +17,8 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
   let attempt: JobHistoryEntry | undefined
   let record: JobRecord | undefined
   let hasBegun = false
-  let told: string | undefined
-  for (let untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(LOOK_MS)) {
+  let lastReported: string | undefined
+  for (let untilMs = performance.now() + waitMs; performance.now() < untilMs; await pause(POLL_MS)) {
     const found = await remote.readAgain()
     if (found === undefined) continue
     record = found
@@ -28,8 +28,8 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
     if (attempt?.outcome === 'succeeded' || (progress === undefined && !remote.triggers.includes(id)))
       return resultOf(remote, attempt, hasBegun)
     if (progress === undefined) continue
-    if (progress !== told) tell(progress)
-    told = progress
+    if (progress !== lastReported) printNotice(progress)
+    lastReported = progress
     untilMs = performance.now() + waitMs
   }
   return hasBegun ? resultOf(remote, attempt, hasBegun) : notTaken(remote, record, waitMs)

@@ -5,11 +5,11 @@ import { untilElected, type Candidacy } from './candidacy.ts'
 
 it('logs each distinct failure of the store once', async () => {
   const causes = ['it does not answer: reset', 'it does not answer: refused', 'it does not answer: no TLS']
-  const told: string[] = []
+  const reported: string[] = []
   const stop = new AbortController()
   const nothing = (): void => undefined
   const warn = (_: string, text: string): void => {
-    told.push(text)
+    reported.push(text)
     if (causes.length === 0) stop.abort()
   }
   await untilElected({
@@ -31,7 +31,7 @@ it('logs each distinct failure of the store once', async () => {
         ),
       ),
   } as unknown as Candidacy)
-  expect(told).toEqual([
+  expect(reported).toEqual([
     'it does not answer: reset; waiting for it',
     'it does not answer: no TLS; waiting for it',
   ])

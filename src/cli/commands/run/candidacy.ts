@@ -103,7 +103,7 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
 }
 
 async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise<HeldLeadership> {
-  const isNews = newFailures(systemClock())
+  const isNewFailure = newFailures(systemClock())
   for (;;) {
     try {
       return await candidacy.campaign(signal)
@@ -111,7 +111,7 @@ async function whenReachable(candidacy: Candidacy, signal: AbortSignal): Promise
       const isAway = isTransient(error) && candidacy.waitsForStore
       if (signal.aborted || !isAway) throw error
       candidacy.failed?.(messageOf(error))
-      if (isNews(error)) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
+      if (isNewFailure(error)) candidacy.log.warn('backend', `${messageOf(error)}; waiting for it`)
       await pauseUnless(signal, WHILE_AWAY_MS)
     }
   }

@@ -40,11 +40,11 @@ export function healthCommand(command: string, env: NodeJS.ProcessEnv): HealthCh
         if (code === 0) return resolve()
         const how = killedBy === null ? `exited with ${code}` : `was ended by ${killedBy}`
         const isOneWord = code === NOT_FOUND && /^("[^"]*"|'[^']*')$/.test(command)
-        const said = isOneWord
+        const hint = isOneWord
           ? 'its quotes make it one word, and there is no such program'
           : (tail.trim().split('\n').at(-1) ?? '')
         // The message does not quote the command, because it may contain a password.
-        reject(new Error(`the health command ${how}${said === '' ? '' : `: ${said}`}`))
+        reject(new Error(`the health command ${how}${hint === '' ? '' : `: ${hint}`}`))
       })
     })
 }

@@ -14,16 +14,16 @@ test('an elected replica stops reporting the previous leader', async () => {
     return campaign
   }
   const first = await leadAs('b')
-  const told: unknown[] = []
-  const log = { event: ({ msg }: { readonly msg?: string }) => void told.push(msg) }
+  const reported: unknown[] = []
+  const log = { event: ({ msg }: { readonly msg?: string }) => void reported.push(msg) }
   const stop = reportLeader({ backend: memory({ space }), election: 'job', id: 'a', log })
   await vi.advanceTimersByTimeAsync(1100)
-  expect(told).toEqual(["'b' leads; waiting"])
+  expect(reported).toEqual(["'b' leads; waiting"])
   stop()
   void first.resign()
   await leadAs('c')
   await vi.advanceTimersByTimeAsync(1000)
-  expect(told).toEqual(["'b' leads; waiting"])
+  expect(reported).toEqual(["'b' leads; waiting"])
 })
 
 test('a replica that gives up reports the leader', async () => {
@@ -32,13 +32,13 @@ test('a replica that gives up reports the leader', async () => {
   await vi.advanceTimersByTimeAsync(10)
   await campaign
   const ask = async (election: string, failure?: string) => {
-    const asking = whyNotElected(
+    const explaining = whyNotElected(
       { backend: memory({ space }), election },
       new AbortController().signal,
       failure,
     )
     await vi.advanceTimersByTimeAsync(10)
-    return asking
+    return explaining
   }
   expect(await ask('job')).toBe("'b' leads")
   expect(await ask('another')).toBe('nobody leads')

@@ -7,11 +7,11 @@ import { readable } from '../../terminal/error-text.ts'
 import type { RunLog } from './run-log.ts'
 
 /** The watch starts after this delay, because a candidate that is elected immediately does not need it. */
-const FIRST_LOOK_AFTER_MS = 1000
+const FIRST_POLL_AFTER_MS = 1000
 /** The watch is closed after this delay, so that an elected candidate starts its command first. */
-const LAST_LOOK_AFTER_MS = 100
+const LAST_POLL_AFTER_MS = 100
 /** The time limit for the last read of the leader before `run` gives up. */
-const ANSWER_LIMIT_MS = 1000
+const REQUEST_TIMEOUT_MS = 1000
 
 export interface LeaderWatch {
   readonly backend: Backend<Guarantee>
@@ -30,13 +30,13 @@ export function reportLeader({ backend, election: name, id, log }: LeaderWatch):
   let isWaiting = true
   const watch = async (): Promise<void> => {
     const election = createElection({ name, backend })
-    let told = id
+    let lastReported = id
     try {
       for await (const state of election.observe({ signal: stopped.signal })) {
-        if (!isWaiting || state.type !== 'led' || state.leader.id === told) continue
-        told = state.leader.id
-        if (told !== id)
-          log.event({ event: 'campaigning', reason: 'waiting', msg: `'${told}' leads; waiting` })
+        if (!isWaiting || state.type !== 'led' || state.leader.id === lastReported) continue
+        lastReported = state.leader.id
+        if (lastReported !== id)
+          log.event({ event: 'campaigning', reason: 'waiting', msg: `'${lastReported}' leads; waiting` })
       }
     } catch {
       // Some credentials may campaign, but not read.
@@ -44,11 +44,11 @@ export function reportLeader({ backend, election: name, id, log }: LeaderWatch):
       await election.close()
     }
   }
-  const timer = setTimeout(() => void watch(), FIRST_LOOK_AFTER_MS)
+  const timer = setTimeout(() => void watch(), FIRST_POLL_AFTER_MS)
   return () => {
     isWaiting = false
     clearTimeout(timer)
-    setTimeout(() => stopped.abort(), LAST_LOOK_AFTER_MS).unref()
+    setTimeout(() => stopped.abort(), LAST_POLL_AFTER_MS).unref()
   }
 }
 
@@ -62,7 +62,7 @@ export async function whyNotElected(
   lastFailure?: string,
 ): Promise<string> {
   const election = createElection({ name, backend })
-  const limit = AbortSignal.timeout(ANSWER_LIMIT_MS)
+  const limit = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
   try {
     const state = await election.current({ signal: AbortSignal.any([stop, limit]) })
     // A full store still answers reads.
@@ -72,7 +72,7 @@ export async function whyNotElected(
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)
     if (!limit.aborted) return ''
-    return `no server has answered a last request within ${formatDuration(ANSWER_LIMIT_MS)}; \`mandate doctor\` checks the address, TLS and the credentials`
+    return `no server has answered a last request within ${formatDuration(REQUEST_TIMEOUT_MS)}; \`mandate doctor\` checks the address, TLS and the credentials`
   } finally {
     void election.close()
   }

@@ -14,7 +14,7 @@ import { StoredRecord } from '../../../jobs/stored-record.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
 import { timeLimit } from '../../../waiting/within.ts'
-import { answerLimitOf } from '../../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf } from '../../diagnosis/read-only-backend.ts'
 import { exitCode, exitCodeOf, UsageError } from '../../terminal/exit-codes.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
 import type { Ending, RunLog } from './run-log.ts'
@@ -22,7 +22,7 @@ import type { RunPlan } from './run-plan.ts'
 
 /** Covers the hour that daylight saving time takes from a day, and clock skew. */
 const TOLERANCE_MAX_MS = 65 * 60_000
-const LOOK_MS = 1000
+const POLL_MS = 1000
 /** When cron started this process. A slow login or election must not shift this time. */
 const OWN_TICK = Math.round(performance.timeOrigin)
 
@@ -106,10 +106,10 @@ export class OncePer {
       } catch (error) {
         if (stop.aborted) return
         this.#outage = { error, sinceMs: this.#outage?.sinceMs ?? askedAtMs }
-        const hasLasted = clock.monotonicMs() - this.#outage.sinceMs >= answerLimitOf(this.#backend)
+        const hasLasted = clock.monotonicMs() - this.#outage.sinceMs >= requestTimeoutOf(this.#backend)
         if (hasLasted || isRefusal(error)) return this.#givenUp.abort()
       }
-      await pauseAtMost(clock, LOOK_MS, stop)
+      await pauseAtMost(clock, POLL_MS, stop)
     }
   }
 
@@ -193,7 +193,7 @@ export class OncePer {
   }
 
   #limit(): AbortSignal {
-    return timeLimit(answerLimitOf(this.#backend))
+    return timeLimit(requestTimeoutOf(this.#backend))
   }
 }
 

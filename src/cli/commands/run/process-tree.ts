@@ -14,7 +14,7 @@ import type { Leftover } from './warden-protocol.ts'
 type Environment = Readonly<Record<string, string | undefined>>
 
 /** A forked process has its parent's environment until it execs the command, so the search is repeated. */
-const LOOKS_FOR_UNREPORTED = 5
+const SCANS_FOR_UNREPORTED = 5
 const PAUSE_MS = 20
 /** Long enough for a shell to act on a signal. */
 const TIMEOUTS_EVERY_MS = 50
@@ -199,7 +199,7 @@ function numberIn(file: string, digits: RegExp): number {
 
 /** Kills a command whose warden died between starting it and reporting its pid. */
 export async function killUnreported(env: Environment): Promise<void> {
-  for (let look = 0; look < LOOKS_FOR_UNREPORTED; look++) {
+  for (let scan = 0; scan < SCANS_FOR_UNREPORTED; scan++) {
     for (const pid of marked(marksOf(env))) {
       if (signalGroup(pid, 'SIGKILL') === 'sent') await groupGone(pid)
       else signalEach([pid], 'SIGKILL')

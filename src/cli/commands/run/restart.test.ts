@@ -23,8 +23,10 @@ test('the restart delay doubles up to ten seconds, and resets after a long run',
 
 test('three short leaderships in a row are reported once', () => {
   const short = new ShortLeaderships()
-  const told = [0, 100, 5000, 0, 0, 0, 0].map((ledMs) => short.ended(NOT_RENEWED, ledMs, 3000) !== undefined)
-  expect(told).toEqual([false, false, false, false, false, true, false])
+  const reported = [0, 100, 5000, 0, 0, 0, 0].map(
+    (ledMs) => short.ended(NOT_RENEWED, ledMs, 3000) !== undefined,
+  )
+  expect(reported).toEqual([false, false, false, false, false, true, false])
   expect(short.isLasting).toBe(true)
   short.ended('revoked', 0, 3000)
   expect(short.isLasting).toBe(false)

@@ -4,7 +4,7 @@ import type { RestartPolicy } from '../../config/settings.ts'
 const firstPauseMs = 100
 const longestPauseMs = 10_000
 /** A run that lasts this long resets the delay. */
-const soundAfterMs = 10_000
+const stableAfterMs = 10_000
 
 export const KEEPS_FAILING =
   'and its last seven runs were short. This replica keeps the leadership: without --restart, the next one would try'
@@ -30,7 +30,7 @@ export class RestartPause {
 
   /** Returns the delay after a run that lasted `ranMs`. */
   after(ranMs: number): number {
-    if (ranMs >= soundAfterMs) this.#nextMs = firstPauseMs
+    if (ranMs >= stableAfterMs) this.#nextMs = firstPauseMs
     const pauseMs = this.#nextMs
     this.#nextMs = Math.min(longestPauseMs, pauseMs * 2)
     this.hasJustPeaked = pauseMs < longestPauseMs && this.#nextMs === longestPauseMs

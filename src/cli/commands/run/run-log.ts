@@ -53,7 +53,7 @@ const HELD_LINES_MAX = 200
 
 export class RunLog {
   #supersededAt: readonly number[] = []
-  #hasToldFlapping = false
+  #hasReportedFlapping = false
   /** The latest lines that `--quiet` holds back. */
   #held: readonly string[] = []
   #options: RunLogOptions
@@ -94,8 +94,8 @@ export class RunLog {
     if (reason !== 'superseded') return
     this.#supersededAt = [...this.#supersededAt.slice(-2), performance.now()]
     const [first = 0, , third = Infinity] = this.#supersededAt
-    if (third - first > FLAPPING_MS || this.#hasToldFlapping) return
-    this.#hasToldFlapping = true
+    if (third - first > FLAPPING_MS || this.#hasReportedFlapping) return
+    this.#hasReportedFlapping = true
     this.warn(
       'settings',
       'this leader is repeatedly presumed dead: use time mode, or give all peers and clients of a cluster the same `timing`',

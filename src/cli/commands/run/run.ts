@@ -177,8 +177,8 @@ async function start(
       candidate: { id, priority: plan.priority, metadata: plan.metadata },
     })
     const once = plan.oncePer === undefined ? null : new OncePer(plan, plan.oncePer, backend, log)
-    const parts = { backend, election, warden, inbox, log, env: process.env, quorum, health, once }
-    const supervisor = new Supervisor(plan, { ...parts, delay, peerFailed: peerFailure.signal })
+    const deps = { backend, election, warden, inbox, log, env: process.env, quorum, health, once }
+    const supervisor = new Supervisor(plan, { ...deps, delay, peerFailed: peerFailure.signal })
     if (access !== undefined) {
       const { startAnswers } = await import('./run-answers.ts')
       answers = await startAnswers({

@@ -25,7 +25,7 @@ import type { Ending, RunLog } from './run-log.ts'
 import type { RunPlan } from './run-plan.ts'
 import type { SignalInbox } from '../../terminal/signals.ts'
 
-export interface RunParts {
+export interface RunDeps {
   readonly backend: Backend<Guarantee>
   /** The supervisor closes this election when it ends. */
   readonly election: Election<Guarantee>
@@ -63,7 +63,7 @@ export interface Delay {
 
 export class Supervisor {
   readonly #plan: RunPlan
-  readonly #parts: RunParts
+  readonly #deps: RunDeps
   readonly #stop = new AbortController()
   /** Aborts when `run` begins to stop. */
   readonly stopping: AbortSignal = this.#stop.signal
@@ -86,21 +86,21 @@ export class Supervisor {
   /** The warden that knows how to release this leadership. */
   #informed: WardenLink | undefined
 
-  constructor(plan: RunPlan, parts: RunParts) {
+  constructor(plan: RunPlan, deps: RunDeps) {
     this.#plan = plan
-    this.#parts = parts
+    this.#deps = deps
     this.#failures = new FailureReporter({
       name: plan.election,
-      backend: parts.backend,
+      backend: deps.backend,
       exclusivity: plan.exclusivity === 'none' ? 'time' : plan.exclusivity,
       leaseMs: plan.leaseMs,
       candidateId: plan.id,
       releaseOnExit: false,
-      advise: (advice) => parts.log.warn('restart', advice),
+      advise: (advice) => deps.log.warn('restart', advice),
     })
-    this.#warden = parts.warden
+    this.#warden = deps.warden
     this.#stopOrFailure = AbortSignal.any(
-      [this.stopping, parts.peerFailed, parts.once?.givenUp].filter((signal) => signal !== undefined),
+      [this.stopping, deps.peerFailed, deps.once?.givenUp].filter((signal) => signal !== undefined),
     )
   }
 
@@ -110,7 +110,7 @@ export class Supervisor {
   }
 
   async run(): Promise<Ending> {
-    const { election, health, inbox, once } = this.#parts
+    const { election, health, inbox, once } = this.#deps
     inbox.attach({
       hasCommand: () => this.#leads,
       forward: (signal) => this.#commandRun?.forward(signal),
@@ -147,19 +147,19 @@ export class Supervisor {
 
   #whyNotCampaigning(): string | undefined {
     if (machineDrain().isDrained) return 'this machine is drained until `mandate undrain`'
-    return this.#parts.health?.isHealthy === false ? 'the health check has not passed' : undefined
+    return this.#deps.health?.isHealthy === false ? 'the health check has not passed' : undefined
   }
 
   /** Resolves with undefined if `run` should campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
-    const { backend, log, health, delay, once } = this.#parts
+    const { backend, log, health, delay, once } = this.#deps
     const { election, id, wait: waitMs = 0 } = this.#plan
     this.#handover = new AbortController()
     this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
     delay.reason = undefined
     const leadership = await this.#campaign(waitedMs, (message) => (delay.reason = message))
-    if (leadership === 'stopped' && !this.stopping.aborted) this.#parts.peerFailed.throwIfAborted()
+    if (leadership === 'stopped' && !this.stopping.aborted) this.#deps.peerFailed.throwIfAborted()
     const skipped = await once?.decide(leadership)
     if (skipped !== undefined) return skipped
     if (leadership === 'stopped') return this.#stoppedEnding()
@@ -210,20 +210,20 @@ export class Supervisor {
     const { wait, election, id, backend: description } = this.#plan
     const onHandoverRequest = (request: HandoverRequest): void => this.#requested(request)
     if (wait === 0)
-      return tryOnce(this.#parts, { signal: this.#stopOrFailure, onHandoverRequest }, (leader) =>
+      return tryOnce(this.#deps, { signal: this.#stopOrFailure, onHandoverRequest }, (leader) =>
         failed(`'${leader}' leads`),
       )
     const waitMs = wait === undefined ? undefined : Math.max(0, wait - waitedMs)
     return untilElected({
-      ...this.#parts,
+      ...this.#deps,
       election,
       id,
       waitMs,
       failed,
       stop: this.#stopOrFailure,
       // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
-      waitsForStore: description.type !== 'module' || this.#parts.backend.reconnects === true,
-      campaign: (signal) => this.#parts.election.campaign({ signal, onHandoverRequest }),
+      waitsForStore: description.type !== 'module' || this.#deps.backend.reconnects === true,
+      campaign: (signal) => this.#deps.election.campaign({ signal, onHandoverRequest }),
     })
   }
 
@@ -251,9 +251,9 @@ export class Supervisor {
       if (end.exitCode === 0) this.#failures.succeeded()
       else this.#failures.failed(end.why)
       const pauseMs = pause.after(performance.now() - startedAtMs)
-      this.#parts.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
+      this.#deps.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
       if (pause.hasJustPeaked && end.exitCode !== 0)
-        this.#parts.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
+        this.#deps.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
       const interrupted = linkSignals([this.#stop.signal, this.#handover.signal, leadership.signal])
       await pauseUnless(interrupted.signal, pauseMs)
       interrupted.unlink()
@@ -263,17 +263,17 @@ export class Supervisor {
   }
 
   #mustGiveUp(leadership: HeldLeadership): CommandEnd | undefined {
-    if (this.#parts.health?.isHealthy === false) return this.#lost(leadership, 'unhealthy')
+    if (this.#deps.health?.isHealthy === false) return this.#lost(leadership, 'unhealthy')
     return this.#request && this.#lost(leadership, lossReasonOf(this.#request))
   }
 
   #lost({ token }: HeldLeadership, reason: LossReason): CommandEnd {
-    this.#parts.log.lost(token, reason, this.#request && sentenceOf(this.#request))
+    this.#deps.log.lost(token, reason, this.#request && sentenceOf(this.#request))
     return { is: 'lost', reason }
   }
 
   async #runCommand(leadership: HeldLeadership): Promise<CommandEnd> {
-    const { env, log } = this.#parts
+    const { env, log } = this.#deps
     if (this.#warden.lost) this.#warden = new WardenLink(env)
     const warden = this.#warden
     await warden.ready()
@@ -293,7 +293,7 @@ export class Supervisor {
 
   /** Tells the warden how to release the session if this process dies. */
   async #planRelease(warden: WardenLink): Promise<void> {
-    const { backend } = this.#parts
+    const { backend } = this.#deps
     const { id, leaseMs, backend: description } = this.#plan
     if (description.type === 'memory' || backend.releaseSession === undefined) return
     // Sharing with the same id and lease returns the session that won the election.
@@ -315,7 +315,7 @@ export class Supervisor {
     if (end.is === 'lost' && this.#request === undefined) return
     const transferred = answer === 'done' ? `handed over to '${to}'` : `resigned: '${to}' did not take over`
     const msg = to === null ? 'resigned' : transferred
-    this.#parts.log.event({ event: 'resigned', token: leadership.token, msg })
+    this.#deps.log.event({ event: 'resigned', token: leadership.token, msg })
   }
 
   #endingOf(end: CommandEnd): Ending | undefined {
@@ -348,7 +348,7 @@ export class Supervisor {
 
   /** Resolves with undefined if the promise rejects, the limit passes, or the user sends a second stop signal. */
   #within<T>(limitMs: number, promise: Promise<T>): Promise<T | undefined> {
-    const { hurried } = this.#parts.inbox
+    const { hurried } = this.#deps.inbox
     return orAborted(Promise.race([promise.catch(() => undefined), sleep(limitMs, undefined)]), hurried)
   }
 }

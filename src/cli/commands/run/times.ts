@@ -27,7 +27,7 @@ export function checkTimes(
   const graceMs = grace.value
   const isChosen =
     lease.value !== undefined || LEASE_KEYS.some((key) => Reflect.get(description, key) !== undefined)
-  const isLeaseDerived = !isChosen && graceMs > graceRoomMs(description, usualMs)
+  const isLeaseDerived = !isChosen && graceMs > maxGraceMs(description, usualMs)
   const leaseMs = isLeaseDerived ? leaseFor(graceMs, description, usualMs) : (lease.value ?? usualMs)
   const marginMs = killMarginMs(leaseMs)
   // The grace period must also fit just before a renewal. Otherwise one lost message would stop the command.
@@ -44,7 +44,7 @@ export function checkTimes(
 }
 
 /** Returns the longest grace period that fits into a lease. A module is assumed to renew like most stores. */
-function graceRoomMs(description: BackendDescription, leaseMs: number): number {
+function maxGraceMs(description: BackendDescription, leaseMs: number): number {
   const leftMs =
     description.type === 'module'
       ? LEFT_IN_A_STORE * leaseMs
@@ -57,10 +57,10 @@ function graceRoomMs(description: BackendDescription, leaseMs: number): number {
  * exact fit, one late renewal would stop the command.
  */
 function leaseFor(graceMs: number, description: BackendDescription, usualMs: number): number {
-  const neededMs = graceMs + Math.max(0, graceRoomMs(description, usualMs))
+  const neededMs = graceMs + Math.max(0, maxGraceMs(description, usualMs))
   let leaseMs = usualMs
   for (;;) {
-    const missingMs = neededMs - graceRoomMs(description, leaseMs)
+    const missingMs = neededMs - maxGraceMs(description, leaseMs)
     if (missingMs <= 0) return leaseMs
     leaseMs = Math.ceil((leaseMs + missingMs) / 1000) * 1000
   }

@@ -10,7 +10,7 @@ import { closingMs, type BackendDescription } from '../../../url/description.ts'
 import { MODULE_LIMIT_MS } from '../../../url/module.ts'
 import { timeLimit } from '../../../waiting/within.ts'
 import type { SettingValues } from '../../config/settings.ts'
-import { answerLimitOf, silence } from '../../diagnosis/read-only-backend.ts'
+import { requestTimeoutOf, silence } from '../../diagnosis/read-only-backend.ts'
 import type { SignalInbox } from '../../terminal/signals.ts'
 import { recentTick, startFailureOf } from './once-per.ts'
 import type { RunLog } from './run-log.ts'
@@ -41,7 +41,7 @@ async function record(unstarted: Unstarted, log: RunLog): Promise<void> {
     moduleLimitMs: MODULE_LIMIT_MS,
     leaseMs,
   })
-  let limitMs = answerLimitOf(created)
+  let limitMs = requestTimeoutOf(created)
   try {
     const backend = checkedBackend(created)
     const id = unstarted.id ?? backend.defaultCandidateId ?? ''

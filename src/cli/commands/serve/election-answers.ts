@@ -12,7 +12,7 @@ import type { StatusReport } from '../../diagnosis/cluster-report.ts'
 import type { SettingValues } from '../../config/settings.ts'
 import type { ElectionReport } from '../../diagnosis/election-reports.ts'
 import { LeaderHistory } from '../../http/dashboard/leader-history.ts'
-import { shownElection } from '../../http/dashboard/overview.ts'
+import { electionRow } from '../../http/dashboard/overview.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
 import type { HttpAccess } from '../../http/access.ts'
 import { EventStreams } from '../../http/event-streams.ts'
@@ -26,7 +26,7 @@ import { ElectionView } from './election-view.ts'
 import type { ElectionJson, ViewedCandidate } from './election-view.ts'
 import { Liveness } from './liveness.ts'
 import type { LivenessFacts } from './liveness.ts'
-import { electionRoutes, newsOf } from './routes.ts'
+import { electionRoutes, eventOf } from './routes.ts'
 import { serveMetrics } from './serve-metrics.ts'
 import { WorkWatch } from './work-watch.ts'
 
@@ -141,7 +141,7 @@ export class ElectionAnswers {
     this.#liveness.update(this.#facts())
     this.#record()
     changed?.(this.#view.observedState)
-    this.#streams.send(newsOf(command, this.#view))
+    this.#streams.send(eventOf(command, this.#view))
     this.refresh()
   }
 
@@ -188,7 +188,7 @@ export class ElectionAnswers {
       own === undefined && state === 'vacant' && candidate !== null ? [candidate.id] : waitingIn(own)
     const others = listed
       .filter((each) => each !== own)
-      .map((each) => ({ ...shownElection(each), isForeign: true }))
+      .map((each) => ({ ...electionRow(each), isForeign: true }))
     return {
       at,
       cluster,

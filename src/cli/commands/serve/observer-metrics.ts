@@ -2,7 +2,7 @@
 import { jobMetrics } from '../../../jobs/metrics.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'
-import { shownName } from '../../config/election-name.ts'
+import { formatName } from '../../config/election-name.ts'
 import type { JobReport } from '../../diagnosis/job-reports.ts'
 import { spreadMetrics } from '../../diagnosis/spread-reports.ts'
 import type { StoredWork } from '../../diagnosis/store-reader.ts'
@@ -46,7 +46,7 @@ export function workMetrics(
     'mandate_election_work_failing',
     'Present while the work of a leader keeps failing, with one such replica and its latest error.',
     failures.map(({ election, replica, error }) => ({
-      labels: { election: shownName(election), replica, error },
+      labels: { election: formatName(election), replica, error },
       value: 1,
     })),
   )

@@ -42,10 +42,10 @@ describe('the old command line', () => {
     const ours = { ...flags, backend: 'memory://', id: 'me', lease: '3s' }
     expect(translateOldFlags(context({ flags: ours })).flags).toMatchObject(ours)
     const env = { MANDATE_BACKEND: 'memory://', MANDATE_CANDIDATE_ID: 'me', MANDATE_COMPAT: 'leader-elector' }
-    const said = translateOldFlags(context({ flags: { election: 'example' }, env })).flags
-    expect(said).not.toHaveProperty('backend')
-    expect(said).not.toHaveProperty('lease')
-    expect(said).not.toHaveProperty('id')
+    const output = translateOldFlags(context({ flags: { election: 'example' }, env })).flags
+    expect(output).not.toHaveProperty('backend')
+    expect(output).not.toHaveProperty('lease')
+    expect(output).not.toHaveProperty('id')
   })
 
   it.each([

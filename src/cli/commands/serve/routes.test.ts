@@ -14,7 +14,7 @@ import { router } from '../../http/router.ts'
 import type { RouterOptions } from '../../http/router.ts'
 import { ServedCandidate } from './candidate.ts'
 import { ElectionView } from './election-view.ts'
-import { electionRoutes, newsOf } from './routes.ts'
+import { electionRoutes, eventOf } from './routes.ts'
 import type { ElectionRoutesOptions } from './routes.ts'
 
 const ends: (() => unknown)[] = []
@@ -223,7 +223,7 @@ describe('the election', () => {
     expect(text()).toContain('"validForMs":null')
     view.observe({ type: 'vacant' })
     candidate.stopAnswering()
-    streams.send(newsOf('serve', view))
+    streams.send(eventOf('serve', view))
     await until(() => text().includes('"state":"vacant"'), 'the change')
     expect(text()).toMatch(/event: state\nid: 2\ndata: \{"schemaVersion":1/)
   })
@@ -288,13 +288,13 @@ describe('access', () => {
 })
 
 it('reports a bug, answers with an error, and keeps serving', async () => {
-  const told: unknown[] = []
+  const reported: unknown[] = []
   const metrics = (): string => {
     throw new Error('no page')
   }
-  const { ask: get } = await serving({ metrics, failed: (error) => void told.push(error) })
+  const { ask: get } = await serving({ metrics, failed: (error) => void reported.push(error) })
   expect((await get('/metrics')).status).toBe(500)
-  expect(told).toEqual([new Error('no page')])
+  expect(reported).toEqual([new Error('no page')])
   expect((await get('/readyz')).status).toBe(200)
 })
 

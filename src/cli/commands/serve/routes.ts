@@ -21,7 +21,7 @@ export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<stri
   const routes = new Map<string, Route>([
     ['/leader', () => leader(options)],
     [path, () => json(command, 200, view.answer())],
-    [`${path}/events`, (request) => streams.answer(request, command, () => newsOf(command, view))],
+    [`${path}/events`, (request) => streams.answer(request, command, () => eventOf(command, view))],
   ])
   if (compat !== undefined) {
     // Programs expect what the old sidecar returned: always status 200, and '' if no leader is known.
@@ -41,6 +41,6 @@ function leader({ command, view }: ElectionRoutesOptions): Answer {
 }
 
 /** Returns an event for the stream. */
-export function newsOf(command: string, view: ElectionView): object {
+export function eventOf(command: string, view: ElectionView): object {
   return envelope(command, view.news())
 }

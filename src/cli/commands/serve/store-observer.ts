@@ -7,16 +7,16 @@ import type { BackendDescription } from '../../../url/description.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 import { version } from '../../../version.ts'
 import { answerWithin } from '../../../waiting/within.ts'
-import { shownName } from '../../config/election-name.ts'
+import { formatName } from '../../config/election-name.ts'
 import { showListenAddress } from '../../config/listen-address.ts'
 import { electionHealth } from '../../diagnosis/problems.ts'
 import { canList, folded, isEmptyStore, PREFIX_HINT, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { WholeStore } from '../../diagnosis/store-reader.ts'
 import { reportSparingly } from '../../diagnosis/throttled-report.ts'
 import type { HttpAccess } from '../../http/access.ts'
-import { shownElection } from '../../http/dashboard/overview.ts'
+import { electionRow } from '../../http/dashboard/overview.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
-import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
+import { caveatsOf, StoreWatch } from '../../http/dashboard/store-watch.ts'
 import type { Reading } from '../../http/dashboard/store-watch.ts'
 import { startHttp } from '../../http/start-http.ts'
 import type { HttpServer } from '../../http/start-http.ts'
@@ -131,10 +131,10 @@ function overviewOf(reading: Reading<WholeStore>): Overview {
   const { elections = [], cluster = null } = reading.value ?? {}
   return {
     ...reading.value,
-    ...doubtsAbout(reading),
+    ...caveatsOf(reading),
     at: Date.now(),
     cluster,
-    elections: elections.map(shownElection),
+    elections: elections.map(electionRow),
     // The store is sampled, which would miss leaders.
     leaderships: [],
   }
@@ -147,6 +147,6 @@ function metricsOf({ value, at }: Reading<WholeStore>): readonly MetricFamily[] 
   const { elections, ...work } = folded(value.elections, value)
   const leaderless = elections
     .filter((election) => isWrong(electionHealth(election, undefined)))
-    .map(({ name, state }) => ({ name: shownName(name), state }))
+    .map(({ name, state }) => ({ name: formatName(name), state }))
   return [up, electionStates(leaderless), ...workMetrics(work, at)]
 }

@@ -8,7 +8,7 @@ import { vanishedSpread } from '../../diagnosis/spread-reports.ts'
 import { hasNoWork, NO_WORK, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { StoredWork, WholeStore } from '../../diagnosis/store-reader.ts'
 import type { Overview } from '../../http/dashboard/overview.ts'
-import { doubtsAbout, StoreWatch } from '../../http/dashboard/store-watch.ts'
+import { caveatsOf, StoreWatch } from '../../http/dashboard/store-watch.ts'
 import { crashLooping, observerUp, workMetrics } from './observer-metrics.ts'
 
 /** Jobs that take over from a schedule lead its election for a moment at each tick, which makes no standing leader. */
@@ -89,7 +89,7 @@ export class WorkWatch {
       spreads: [...(named.value?.spreads ?? []), ...spreads.filter(isOther)],
       failures: named.value?.failures ?? [],
       crashLoop: this.#crashLoop(),
-      ...doubtsAbout(named, listed),
+      ...caveatsOf(named, listed),
     }
   }
 

@@ -11,9 +11,9 @@ import { markOf } from '../../diagnosis/read-only-backend.ts'
 import { hasNoWork, StoreReader } from '../../diagnosis/store-reader.ts'
 import type { StoredWork } from '../../diagnosis/store-reader.ts'
 import { LeaderHistory } from './leader-history.ts'
-import { shownElection } from './overview.ts'
+import { electionRow } from './overview.ts'
 import type { Overview } from './overview.ts'
-import { doubtsAbout, StoreWatch } from './store-watch.ts'
+import { caveatsOf, StoreWatch } from './store-watch.ts'
 
 export class ClusterOverview {
   readonly #history = new LeaderHistory()
@@ -50,8 +50,8 @@ export class ClusterOverview {
       at,
       cluster,
       ...work?.value,
-      ...(work === undefined ? { isOutdated: cluster === null } : doubtsAbout(work)),
-      elections: elections.map(shownElection),
+      ...(work === undefined ? { isOutdated: cluster === null } : caveatsOf(work)),
+      elections: elections.map(electionRow),
       leaderships: this.#history.leaderships(at),
     }
   }

@@ -29,7 +29,7 @@ export interface Overview extends Partial<StoredWork> {
   readonly leaderships: readonly ObservedLeadership[]
 }
 
-export function shownElection(report: ElectionReport): Overview['elections'][number] {
+export function electionRow(report: ElectionReport): Overview['elections'][number] {
   const { name, state, leader, lastReason, waiting, ...lease } = report
   return {
     name,

@@ -6,9 +6,9 @@ const REFRESH_MS = 2000
 /** An empty result is refreshed less often, because most names are plain elections. */
 const WHILE_EMPTY_MS = 15_000
 /** A store with thousands of records gets this many times the duration of a read to do other things. */
-const REST_FACTOR = 4
+const DELAY_FACTOR = 4
 /** A read that waited for a dead leader's lease was slow without being expensive. */
-const REST_MAX_MS = 15_000
+const DELAY_MAX_MS = 15_000
 /** Longer than the pause between two requests of a tab in the background. */
 const CURRENT_MS = 150_000
 
@@ -20,19 +20,19 @@ export interface Reading<T> {
   readonly failure: string | null
 }
 
-export interface StoreQuestion<T> {
+export interface StoreQuery<T> {
   read(): Promise<T>
   isEmpty(value: T): boolean
   answered?(): void
 }
 
 export class StoreWatch<T> {
-  readonly #question: StoreQuestion<T>
+  readonly #query: StoreQuery<T>
   #reading: Reading<T> = { value: undefined, at: 0, failure: null }
   #nextReadMs = 0
 
-  constructor(question: StoreQuestion<T>) {
-    this.#question = question
+  constructor(query: StoreQuery<T>) {
+    this.#query = query
   }
 
   /** Returns the latest answer, and asks for a newer one if it is time. */
@@ -44,23 +44,23 @@ export class StoreWatch<T> {
   async #refresh(): Promise<void> {
     this.#nextReadMs = Infinity
     const [at, startMs] = [Date.now(), performance.now()]
-    let restMs = REFRESH_MS
+    let delayMs = REFRESH_MS
     try {
-      const value = await this.#question.read()
+      const value = await this.#query.read()
       this.#reading = { value, at, failure: null }
       const tookMs = performance.now() - startMs
-      if (this.#question.isEmpty(value)) restMs = WHILE_EMPTY_MS
-      else restMs = Math.max(REFRESH_MS, Math.min(REST_FACTOR * tookMs, REST_MAX_MS))
+      if (this.#query.isEmpty(value)) delayMs = WHILE_EMPTY_MS
+      else delayMs = Math.max(REFRESH_MS, Math.min(DELAY_FACTOR * tookMs, DELAY_MAX_MS))
     } catch (error) {
       this.#reading = { value: undefined, at, failure: readable(error) }
     }
-    this.#nextReadMs = performance.now() + restMs
-    this.#question.answered?.()
+    this.#nextReadMs = performance.now() + delayMs
+    this.#query.answered?.()
   }
 }
 
 /** What a page has to admit about its readings. */
-export function doubtsAbout(...readings: readonly Reading<Pick<StoredWork, 'readFailure'>>[]): {
+export function caveatsOf(...readings: readonly Reading<Pick<StoredWork, 'readFailure'>>[]): {
   readonly readFailure: string | null
   readonly isOutdated: boolean
 } {

@@ -3,40 +3,43 @@ import { MandateError } from '../../../errors.ts'
 import type { Clock } from '../../../seams/clock.ts'
 import type { Connector } from '../../../seams/connector.ts'
 import { dial } from '../links/dial.ts'
-import { questionHello, type Question } from '../links/handshake.ts'
-import { setPatientTimer } from '../links/handshake-timeout.ts'
+import { discoveryHello, type DiscoveryRequest } from '../links/handshake.ts'
+import { setHandshakeTimer } from '../links/handshake-timeout.ts'
 import type { EngineName } from '../wire/refusals.ts'
 import type { Answer, View } from '../wire/discovery-messages.ts'
 
 /** The timeout for each round trip. It is shorter than a peer's, so that a slow replica is asked again soon. */
-const ANSWER_MS = 1000
+const REQUEST_TIMEOUT_MS = 1000
 const MAX_QUEUED_BYTES = 64 * 1024
 
-export interface Asking {
+export interface DiscoveryOptions {
   readonly connector: Connector
   readonly clock: Clock
-  readonly question: Question
+  readonly question: DiscoveryRequest
   /** The engine of the peer at the address. Only Raft supports discovery. @default 'raft' */
   readonly engine?: EngineName
 }
 
 export async function askReplicas(
   addresses: readonly string[],
-  asking: Asking,
+  options: DiscoveryOptions,
   ask = askReplica,
 ): Promise<View> {
-  const answers = [...new Set(addresses)].map(async (each) => [each, await ask(each, asking)] as const)
+  const answers = [...new Set(addresses)].map(async (each) => [each, await ask(each, options)] as const)
   return new Map(await Promise.all(answers))
 }
 
 /** Sends an operator's command. @throws FORBIDDEN if the credentials are not an operator's */
-export async function orderReplica(address: string, asking: Asking): Promise<void> {
-  const answer = await askReplica(address, asking)
+export async function orderReplica(address: string, options: DiscoveryOptions): Promise<void> {
+  const answer = await askReplica(address, options)
   if (answer.is === 'silent' && answer.kind === 'permissions')
     throw new MandateError('FORBIDDEN', answer.reason, { reason: answer.reason })
 }
 
-export function askReplica(address: string, { connector, clock, question, engine }: Asking): Promise<Answer> {
+export function askReplica(
+  address: string,
+  { connector, clock, question: request, engine }: DiscoveryOptions,
+): Promise<Answer> {
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {
       timer.cancel()
@@ -44,16 +47,16 @@ export function askReplica(address: string, { connector, clock, question, engine
     }
     const giveUp = (): void => {
       attempt.cancel()
-      resolve({ is: 'silent', reason: `no answer within ${ANSWER_MS} ms` })
+      resolve({ is: 'silent', reason: `no answer within ${REQUEST_TIMEOUT_MS} ms` })
     }
-    let timer = setPatientTimer(clock, ANSWER_MS, giveUp)
-    const hello = questionHello(question, engine)
+    let timer = setHandshakeTimer(clock, REQUEST_TIMEOUT_MS, giveUp)
+    const hello = discoveryHello(request, engine)
     const attempt = dial(
       { address, hello, connector, clock, maxQueuedBytes: MAX_QUEUED_BYTES },
       {
         progressed: () => {
           timer.cancel()
-          timer = setPatientTimer(clock, ANSWER_MS, giveUp)
+          timer = setHandshakeTimer(clock, REQUEST_TIMEOUT_MS, giveUp)
         },
         failed: ({ ending, kind, reason }) => {
           if (ending === 'refused') finish({ is: 'refused' })

@@ -1,9 +1,14 @@
 /** Remembers the last cluster that a replica or client has known, even after losing contact with it. */
 import { isNewer } from '../../protocols/raft/members.ts'
 import type { Clock } from '../../../seams/clock.ts'
-import type { Standing } from '../roster/roster-options.ts'
-import { replicasIn, type KnownCluster, type ShownReplica, type View } from '../wire/discovery-messages.ts'
-import { bestCluster, fateOf, updated, withGone, type Fate } from './known-cluster.ts'
+import type { MemberStatus } from '../roster/roster-options.ts'
+import {
+  replicasIn,
+  type KnownCluster,
+  type AdvertisedReplica,
+  type View,
+} from '../wire/discovery-messages.ts'
+import { bestCluster, conditionOf, updated, withGone, type ClusterCondition } from './known-cluster.ts'
 
 const MICROS = 1000
 /** Longer than an election takes with calm timing. */
@@ -17,10 +22,10 @@ interface MemoryOptions {
 
 export class ClusterMemory {
   /** Set while this process runs a Raft peer, whose log is usually the best source. */
-  standing: Standing | undefined
+  standing: MemberStatus | undefined
   readonly #options: MemoryOptions
   #known: KnownCluster | null = null
-  #fate: Fate = { is: 'lost' }
+  #condition: ClusterCondition = { is: 'lost' }
   #ledAt = 0
   /** The storage ids of members that have said that they are gone for good. */
   readonly #departed = new Set<string>()
@@ -50,8 +55,8 @@ export class ClusterMemory {
   }
 
   /** The cluster's state as of the last search. It is also `lost` if no cluster is known. */
-  get fate(): Fate {
-    return this.standing?.hasLeader === true ? { is: 'led' } : this.#fate
+  get fate(): ClusterCondition {
+    return this.standing?.hasLeader === true ? { is: 'led' } : this.#condition
   }
 
   /**
@@ -66,7 +71,7 @@ export class ClusterMemory {
 
   begin(known: KnownCluster): void {
     this.#remember(known)
-    this.#fate = { is: 'electing' }
+    this.#condition = { is: 'electing' }
     this.#ledAt = this.#options.clock.monotonicMs()
   }
 
@@ -79,18 +84,18 @@ export class ClusterMemory {
   /**
    * Updates the memory from a search. `self` is the local replica, which sticks to its own cluster if it is a member.
    */
-  saw(view: View, self?: ShownReplica): Fate {
+  saw(view: View, self?: AdvertisedReplica): ClusterCondition {
     const own = this.known
     const known =
       own !== null && self?.isMember === true
         ? updated(own, view)
         : bestCluster(own, view, this.#options.cluster)
-    if (known === null) return this.#fate
+    if (known === null) return this.#condition
     this.#remember(known)
     const others = replicasIn(view).map(({ replica }) => replica)
     const isOverdue = this.#options.clock.monotonicMs() - this.#ledAt >= OVERDUE_MS
     const logged = isOverdue ? this.standing?.members : undefined
-    return (this.#fate = fateOf(known, self === undefined ? others : [self, ...others], logged))
+    return (this.#condition = conditionOf(known, self === undefined ? others : [self, ...others], logged))
   }
 
   /** A member has stopped for good. */
@@ -111,10 +116,10 @@ export class ClusterMemory {
    * Marks the missing members as gone at an operator's request. Returns false if the cluster is not waiting for any.
    */
   giveUpMissing(): boolean {
-    const { known, fate } = this
-    if (known === null || fate.is !== 'uncertain') return false
+    const { known, fate: condition } = this
+    if (known === null || condition.is !== 'uncertain') return false
     this.#known = withGone(known, ({ storageId }) =>
-      fate.missing.some((each) => each.storageId === storageId),
+      condition.missing.some((each) => each.storageId === storageId),
     )
     return true
   }

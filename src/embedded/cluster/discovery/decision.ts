@@ -7,7 +7,7 @@
  * - A lookup counts only if it names the replica itself, because then it is recent enough to name all older replicas.
  * - The oldest replicas are the founders, so that different answers of the DNS server lead to the same plan.
  */
-import { replicasIn, type Located, type ShownReplica, type View } from '../wire/discovery-messages.ts'
+import { replicasIn, type Located, type AdvertisedReplica, type View } from '../wire/discovery-messages.ts'
 
 export type Decision =
   | { readonly is: 'wait'; readonly reason: string }
@@ -16,17 +16,17 @@ export type Decision =
 
 /** `named` holds the addresses of a current lookup. `isForced` means that an operator says to ignore silent ones. */
 export function decide(
-  self: ShownReplica,
+  self: AdvertisedReplica,
   view: View,
   named: ReadonlySet<string>,
   isForced: boolean,
 ): Decision {
   const lookedUp: View = new Map([...view].filter(([address]) => named.has(address)))
   const replicas = replicasIn(lookedUp)
-  const stranger = replicas.find(({ replica }) => isStranger(self, replica))
-  if (stranger !== undefined) return wait(strangeness(self, stranger))
-  const obstacle = busyIn(view, isForced) ?? (isForced ? undefined : silenceIn(lookedUp))
-  if (obstacle !== undefined) return wait(obstacle)
+  const mismatched = replicas.find(({ replica }) => isMismatched(self, replica))
+  if (mismatched !== undefined) return wait(strangeness(self, mismatched))
+  const blocker = busyIn(view, isForced) ?? (isForced ? undefined : silenceIn(lookedUp))
+  if (blocker !== undefined) return wait(blocker)
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
   if (!blank.some(({ replica }) => replica.storageId === self.storageId)) {
     const addresses = [...named].join(', ') || 'there are none'
@@ -53,7 +53,7 @@ export function decide(
  * A cluster that was scaled below `expect` starts again at that size. That does not apply to a size of one, because
  * several replicas could each believe that they are the one.
  */
-export function foundersNeeded({ expect, known }: ShownReplica): number {
+export function foundersNeeded({ expect, known }: AdvertisedReplica): number {
   const staying = known?.members.filter(({ isStopping }) => !isStopping).length ?? 0
   return staying < 2 ? expect : Math.min(expect, staying)
 }
@@ -91,13 +91,14 @@ function busyIn(view: View, isForced: boolean): string | undefined {
   return busy && `${busy.replica.id} at ${busy.address} ${doing}`
 }
 
-function isStranger(self: ShownReplica, { cluster, expect }: ShownReplica): boolean {
+function isMismatched(self: AdvertisedReplica, { cluster, expect }: AdvertisedReplica): boolean {
   return cluster !== self.cluster || expect !== self.expect
 }
 
-function strangeness(self: ShownReplica, { address, replica }: Located): string {
-  const shown = ({ cluster, expect }: ShownReplica): string => `cluster=${cluster} and expect=${expect}`
-  return `${replica.id} at ${address} has ${shown(replica)}, this replica has ${shown(self)}: start all with the same options. A cluster without a name is named after the exact value of \`discover\``
+function strangeness(self: AdvertisedReplica, { address, replica }: Located): string {
+  const describe = ({ cluster, expect }: AdvertisedReplica): string =>
+    `cluster=${cluster} and expect=${expect}`
+  return `${replica.id} at ${address} has ${describe(replica)}, this replica has ${describe(self)}: start all with the same options. A cluster without a name is named after the exact value of \`discover\``
 }
 
 /** Orders replicas by the start times that they report, so that all see the same order. */

@@ -13,11 +13,11 @@ import {
   type KnownMember,
   type KnownMembers,
   type Located,
-  type ShownReplica,
+  type AdvertisedReplica,
   type View,
 } from '../wire/discovery-messages.ts'
 
-export type Fate =
+export type ClusterCondition =
   /** A member follows a Raft leader. */
   | { readonly is: 'led' }
   /** Enough voters answer to elect one. */
@@ -30,7 +30,7 @@ export type Fate =
   | { readonly is: 'lost' }
 
 /** The cluster before its log has a roster. In older releases, `voters` says which replica holds each founder's vote. */
-export function asFounded(plan: ClusterPlan, voters: ShownReplica['voters'] = []): KnownCluster {
+export function asBootstrapped(plan: ClusterPlan, voters: AdvertisedReplica['voters'] = []): KnownCluster {
   return {
     plan,
     version: { term: 0, index: voters.reduce((sum, { voter }) => sum + voter.turn, 0) },
@@ -43,9 +43,9 @@ export function asFounded(plan: ClusterPlan, voters: ShownReplica['voters'] = []
   }
 }
 
-function knownBy({ known, plan, isMember, voters, longestLeaseMs }: ShownReplica): KnownCluster | null {
+function knownBy({ known, plan, isMember, voters, longestLeaseMs }: AdvertisedReplica): KnownCluster | null {
   if (known !== undefined) return known
-  return plan !== null && isMember ? { ...asFounded(plan, voters), longestLeaseMs } : null
+  return plan !== null && isMember ? { ...asBootstrapped(plan, voters), longestLeaseMs } : null
 }
 
 /** Chooses among the clusters with this name, preferring the newest one with a leader, and otherwise the newest. */
@@ -60,8 +60,8 @@ export function bestCluster(own: KnownCluster | null, view: View, name: string):
 /** Adds what the replicas in `view` know about the same cluster, and what their answers prove. */
 export function updated(own: KnownCluster, view: View): KnownCluster {
   const replicas = replicasIn(view)
-  const told = replicas.flatMap(({ replica }) => knownBy(replica) ?? [])
-  const all = [own, ...told.filter(({ plan }) => plan.id === own.plan.id)]
+  const advertised = replicas.flatMap(({ replica }) => knownBy(replica) ?? [])
+  const all = [own, ...advertised.filter(({ plan }) => plan.id === own.plan.id)]
   const newest = all.reduce((a, b) => (isLater(b.version, a.version) ? b : a))
   const gone = new Set(
     all.flatMap(({ members }) => members.flatMap((each) => (each.isGone ? each.storageId : []))),
@@ -104,11 +104,11 @@ export function withGone(known: KnownCluster, isGone: (member: KnownMember) => b
  * an election is overdue. A majority of the newest members cannot elect anybody if no voter has the entry that names
  * them.
  */
-export function fateOf(
+export function conditionOf(
   known: KnownCluster,
-  replicas: readonly ShownReplica[],
+  replicas: readonly AdvertisedReplica[],
   logged: KnownMembers = known,
-): Fate {
+): ClusterCondition {
   const running = replicas.filter(({ plan, isMember }) => isMember && plan?.id === known.plan.id)
   if (running.some((each) => each.known === undefined)) return { is: 'older-release' }
   if (running.some(({ hasLeader }) => hasLeader === true)) return { is: 'led' }

@@ -1,11 +1,11 @@
 import type { ClockBounds } from '../../../lease/deadline.ts'
 import type { Clock } from '../../../seams/clock.ts'
 import type { Random } from '../../../seams/random.ts'
-import type { Leaderships } from '../wire/founding.ts'
+import type { Leaderships } from '../wire/generation.ts'
 import type {
   ClusterPlan,
   KnownCluster,
-  ShownReplica,
+  AdvertisedReplica,
   Voter,
   VoterReplica,
 } from '../wire/discovery-messages.ts'
@@ -24,7 +24,7 @@ export interface SavedReplica extends Leaderships {
   readonly voters?: readonly VoterReplica[] | undefined
 }
 
-export interface ReplicaOptions extends Pick<ShownReplica, 'id' | 'cluster' | 'expect' | 'hasDisk'> {
+export interface ReplicaOptions extends Pick<AdvertisedReplica, 'id' | 'cluster' | 'expect' | 'hasDisk'> {
   /** All tokens of a new cluster will be greater than this. @default 0 */
   readonly highestToken?: number
   /** The longest lease that a cluster of these replicas grants. A new cluster may begin after this time. */

@@ -31,7 +31,7 @@ class World {
   readonly full = new Set<string>()
 
   start(id: string, options: Partial<ReplicaOptions> = {}, address = `${id}:1`): Replica {
-    const told = { saved: options.saved ?? null }
+    const reported = { saved: options.saved ?? null }
     const replica = new Replica({
       id,
       cluster: 'billing',
@@ -46,10 +46,10 @@ class World {
       ...options,
       save: (saved) => {
         if (this.full.has(id)) throw diskFull
-        told.saved = saved
+        reported.saved = saved
       },
     })
-    this.processes.set(id, Object.assign(told, { address, replica }))
+    this.processes.set(id, Object.assign(reported, { address, replica }))
     return replica
   }
 
@@ -373,7 +373,7 @@ class Walk {
 
   #start(id: string, saved: SavedReplica | null): Node {
     const hasDisk = Number(id) % 2 === 0
-    const told = { saved }
+    const reported = { saved }
     const replica = new Replica({
       id,
       cluster: 'x',
@@ -385,9 +385,9 @@ class Walk {
       clock: this.clock,
       random: this.random,
       saved: hasDisk ? saved : null,
-      save: (next) => void (told.saved = next),
+      save: (next) => void (reported.saved = next),
     })
-    return Object.assign(told, { replica, named: new Set(this.addresses) })
+    return Object.assign(reported, { replica, named: new Set(this.addresses) })
   }
 
   #pick<T>(from: readonly T[]): T {
@@ -398,7 +398,7 @@ class Walk {
     const roll = this.random.next()
     const address = this.#pick(this.addresses)
     const node = this.nodes.get(address) as Node
-    if (roll < 0.6) this.#look(node)
+    if (roll < 0.6) this.#poll(node)
     else if (roll < 0.7) this.#late.splice(Math.floor(this.random.next() * this.#late.length), 1)[0]?.()
     else if (roll < 0.8)
       node.named = new Set(this.addresses.filter((each) => each === address || this.random.next() < 0.6))
@@ -414,7 +414,7 @@ class Walk {
     return plan.members.flatMap(({ id, storageId }) => (present.includes(storageId) ? id : []))
   }
 
-  #look({ replica, named }: Node): void {
+  #poll({ replica, named }: Node): void {
     // It may have given up its cluster a while ago, and still vote there.
     if (replica.isLeaving && this.random.next() < 0.5) return replica.leave()
     const { proposal } = replica

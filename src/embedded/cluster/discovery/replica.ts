@@ -5,8 +5,8 @@
  * A replica may leave a plan or a cluster at any time. It then gets a new storage id, so to the others it is a member
  * that has lost its disk, and a new replica.
  */
-import { hasRoom } from '../roster/next-step.ts'
-import type { Standing } from '../roster/roster-options.ts'
+import { hasCapacity } from '../roster/next-step.ts'
+import type { MemberStatus } from '../roster/roster-options.ts'
 import {
   isNewer,
   membersIn,
@@ -14,14 +14,14 @@ import {
   replicasIn,
   type ClusterPlan,
   type KnownCluster,
-  type ShownReplica,
+  type AdvertisedReplica,
   type View,
 } from '../wire/discovery-messages.ts'
-import { credible, type Leaderships } from '../wire/founding.ts'
+import { credible, type Leaderships } from '../wire/generation.ts'
 import { Bootstrap, planOf } from './bootstrap.ts'
 import { ClusterMemory } from './cluster-memory.ts'
 import { decide, duplicateId, foundersNeeded } from './decision.ts'
-import { asFounded, bestCluster, recoveryAdvice, type Fate } from './known-cluster.ts'
+import { asBootstrapped, bestCluster, recoveryAdvice, type ClusterCondition } from './known-cluster.ts'
 import type { ReplicaOptions, SavedReplica } from './replica-options.ts'
 
 /** How long each replica waits for the next older one to propose a plan. */
@@ -63,10 +63,10 @@ export class Replica {
     return this.#options.highestToken ?? 0
   }
 
-  get shown(): ShownReplica {
+  get shown(): AdvertisedReplica {
     const { id, cluster, expect, hasDisk, leaseMaxMs } = this.#options
     const { storageId, plan, isMember, voter, highestToken, longestLeaseMs } = this.#saved
-    const { known, standing } = this.memory
+    const { known, standing: memberStatus } = this.memory
     return credible({
       id,
       storageId,
@@ -77,7 +77,7 @@ export class Replica {
       plan,
       isMember,
       known,
-      hasLeader: standing?.hasLeader === true,
+      hasLeader: memberStatus?.hasLeader === true,
       waits: this.#waits,
       voter,
       ...((this.isStopping || this.#cannotWrite) && { isStopping: true }),
@@ -99,7 +99,7 @@ export class Replica {
   /** The cluster's initial members, which apply until the log has a roster. */
   get firstMembers(): KnownCluster | null {
     const { plan, isMember, voters } = this.#saved
-    return plan !== null && isMember ? asFounded(plan, voters) : null
+    return plan !== null && isMember ? asBootstrapped(plan, voters) : null
   }
 
   /** Whether this member has given up its log. The caller must stop its peer, and then call `leave`. */
@@ -115,11 +115,16 @@ export class Replica {
 
   /** Another replica offers a plan. */
   offered(plan: ClusterPlan): void {
-    const { shown } = this
+    const { shown: advertised } = this
     const { length } = plan.members
-    const isNamed = plan.members.some(({ id, storageId }) => id === shown.id && storageId === shown.storageId)
-    const fits = length >= foundersNeeded(shown) && length <= shown.expect && plan.cluster === shown.cluster
-    if (shown.plan === null && this.memory.fate.is === 'lost' && isNamed && fits) this.#accept(plan)
+    const isNamed = plan.members.some(
+      ({ id, storageId }) => id === advertised.id && storageId === advertised.storageId,
+    )
+    const fits =
+      length >= foundersNeeded(advertised) &&
+      length <= advertised.expect &&
+      plan.cluster === advertised.cluster
+    if (advertised.plan === null && this.memory.fate.is === 'lost' && isNamed && fits) this.#accept(plan)
   }
 
   /** An operator bootstraps the cluster with the replicas that answer. */
@@ -141,13 +146,13 @@ export class Replica {
     const isForced = this.#isForced
     this.#isForced = false
     if (plan !== null && !isMember && membersIn(view, plan).length > 0) this.#begin(plan)
-    const fate = this.memory.saw(view, this.shown)
+    const condition = this.memory.saw(view, this.shown)
     if (plan === null) {
       if (this.#cannotWrite) this.#tryDisk()
-      if (fate.is === 'lost') this.#considerFounding(view, named, isForced)
-      else this.#considerJoining(view, fate)
-    } else if (this.#saved.isMember) this.#isLeaving = this.#mustLeave(plan, view, fate)
-    else this.#await(plan, view, fate)
+      if (condition.is === 'lost') this.#considerBootstrap(view, named, isForced)
+      else this.#considerJoining(view, condition)
+    } else if (this.#saved.isMember) this.#isLeaving = this.#mustLeave(plan, view, condition)
+    else this.#await(plan, view, condition)
   }
 
   /**
@@ -173,13 +178,13 @@ export class Replica {
 
   // ---- joining and leaving --------------------------------------------------------------------------------------
 
-  #considerJoining(view: View, fate: Fate): void {
+  #considerJoining(view: View, condition: ClusterCondition): void {
     const { known } = this.memory
     this.#enoughSince = undefined
-    this.#waits = fate.is === 'uncertain' ? recoveryAdvice(fate.missing) : null
-    if (known === null || fate.is !== 'led' || this.isStopping || this.#cannotWrite) return
+    this.#waits = condition.is === 'uncertain' ? recoveryAdvice(condition.missing) : null
+    if (known === null || condition.is !== 'led' || this.isStopping || this.#cannotWrite) return
     if (this.#hasTwin(known, view)) this.#waits = duplicateId(this.#options.id)
-    else if (hasRoom(known.members))
+    else if (hasCapacity(known.members))
       this.#keep({ ...this.#saved, plan: known.plan, isMember: true, hasJoined: true })
   }
 
@@ -188,21 +193,21 @@ export class Replica {
     return membersIn(view, plan).some(({ replica }) => replica.storageId === other)
   }
 
-  #mustLeave(plan: ClusterPlan, view: View, fate: Fate): boolean {
-    const { known, standing } = this.memory
-    this.#lostSince = fate.is === 'lost' ? (this.#lostSince ?? this.#now) : undefined
+  #mustLeave(plan: ClusterPlan, view: View, condition: ClusterCondition): boolean {
+    const { known, standing: memberStatus } = this.memory
+    this.#lostSince = condition.is === 'lost' ? (this.#lostSince ?? this.#now) : undefined
     if (this.#lostSince !== undefined && this.#now - this.#lostSince >= LOST_MS) return true
-    if (this.#seesNewerCluster(plan, view, standing)) return true
-    if (known === null || fate.is !== 'led') return false
+    if (this.#seesNewerCluster(plan, view, memberStatus)) return true
+    if (known === null || condition.is !== 'led') return false
     if (known.members.some(({ storageId }) => storageId === this.#saved.storageId)) return false
     // The newest roster lacks this replica. Either it was removed, or it is still waiting to be admitted.
-    return standing?.members !== undefined || !hasRoom(known.members) || this.#hasTwin(known, view)
+    return memberStatus?.members !== undefined || !hasCapacity(known.members) || this.#hasTwin(known, view)
   }
 
   /** If two clusters have the same name, the older one ends, because guards accept only the newer one's tokens. */
-  #seesNewerCluster(plan: ClusterPlan, view: View, standing: Standing | undefined): boolean {
+  #seesNewerCluster(plan: ClusterPlan, view: View, memberStatus: MemberStatus | undefined): boolean {
     const { cluster, expect } = this.#options
-    const best = standing?.hasLeader === true ? null : bestCluster(null, view, cluster)
+    const best = memberStatus?.hasLeader === true ? null : bestCluster(null, view, cluster)
     if (best !== null && isNewer(best.plan, plan)) return true
     return replicasIn(view).some(({ replica }) => {
       const isRival = replica.isMember && replica.hasLeader !== false && replica.expect === expect
@@ -212,7 +217,7 @@ export class Replica {
 
   // ---- bootstrapping --------------------------------------------------------------------------------------------
 
-  #considerFounding(view: View, named: ReadonlySet<string>, isForced: boolean): void {
+  #considerBootstrap(view: View, named: ReadonlySet<string>, isForced: boolean): void {
     const decision = decide(this.shown, view, named, isForced)
     if (decision.is === 'wait') {
       this.#waits = decision.reason
@@ -233,17 +238,17 @@ export class Replica {
     this.#waits = `the cluster of ${plan.members.map((each) => each.id).join(', ')} begins soon`
   }
 
-  #await(plan: ClusterPlan, view: View, fate: Fate): void {
+  #await(plan: ClusterPlan, view: View, condition: ClusterCondition): void {
     this.#bootstrap ??= new Bootstrap(plan, this.#options.id, this.#now)
-    const outcome = fate.is === 'lost' ? this.#bootstrap.saw(view, this.#now) : 'give-up'
+    const outcome = condition.is === 'lost' ? this.#bootstrap.saw(view, this.#now) : 'give-up'
     if (outcome === 'begin') this.#begin(plan)
     if (outcome === 'give-up') this.leave()
   }
 
   #begin(plan: ClusterPlan): void {
-    const founded = asFounded(plan)
-    this.#keep({ ...this.#saved, isMember: true }, founded)
-    this.memory.begin(founded)
+    const bootstrapped = asBootstrapped(plan)
+    this.#keep({ ...this.#saved, isMember: true }, bootstrapped)
+    this.memory.begin(bootstrapped)
     this.#waits = null
   }
 

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest'
 import type { ProcessIdentity, Start } from '../../../seams/storage.ts'
 import type { PeerRecord } from '../wire/messages.ts'
 import { PeerIdentities } from './admission.ts'
-import { ShownStarts } from './starts.ts'
+import { AdvertisedStarts } from './starts.ts'
 
 const identitiesOf = (): PeerIdentities => new PeerIdentities([], () => undefined, 100)
 
 /** `earlier` lists the run ids of the preceding starts, newest first. */
-const shown = (
+const advertised = (
   storageId: string,
   incarnation: number,
   run: string,
@@ -48,12 +48,12 @@ class Folder {
 /** One process and its part of handshakes. */
 class Process {
   readonly #name: string
-  readonly #starts: ShownStarts
+  readonly #starts: AdvertisedStarts
   readonly #identities: PeerIdentities
 
   constructor(name: string, identity: ProcessIdentity, remembered: readonly PeerRecord[] = []) {
     this.#name = name
-    this.#starts = new ShownStarts(identity)
+    this.#starts = new AdvertisedStarts(identity)
     this.#identities = new PeerIdentities(remembered, () => undefined, 100)
   }
 
@@ -70,9 +70,12 @@ class Process {
 describe('PeerIdentities', () => {
   it('admits the same process again, and a restart on the same data', () => {
     const identities = identitiesOf()
-    expect(identities.admit('b', shown('disk', 3, 'x'), 0, false)).toEqual({ is: 'new', first: true })
-    expect(identities.admit('b', shown('disk', 3, 'x'), 1, false)).toEqual({ is: 'same' })
-    expect(identities.admit('b', shown('disk', 4, 'y', 'x'), 2, false)).toEqual({ is: 'new', first: false })
+    expect(identities.admit('b', advertised('disk', 3, 'x'), 0, false)).toEqual({ is: 'new', first: true })
+    expect(identities.admit('b', advertised('disk', 3, 'x'), 1, false)).toEqual({ is: 'same' })
+    expect(identities.admit('b', advertised('disk', 4, 'y', 'x'), 2, false)).toEqual({
+      is: 'new',
+      first: false,
+    })
   })
 
   it("accuses nobody if a dead process's handshake is read after its successor's, unless it keeps dialling", () => {
@@ -87,41 +90,47 @@ describe('PeerIdentities', () => {
 
   it('refuses a lower start, and an equal one of another process, forever', () => {
     const identities = identitiesOf()
-    identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    expect(identities.admit('b', shown('disk', 2, 'y'), 1e9, false).is).toBe('refused')
-    expect(identities.admit('b', shown('disk', 3, 'y'), 1e9, false).is).toBe('refused')
-    expect(identities.admit('b', shown('disk', 3, 'x'), 1e9, false).is).toBe('same')
+    identities.admit('b', advertised('disk', 3, 'x'), 0, false)
+    expect(identities.admit('b', advertised('disk', 2, 'y'), 1e9, false).is).toBe('refused')
+    expect(identities.admit('b', advertised('disk', 3, 'y'), 1e9, false).is).toBe('refused')
+    expect(identities.admit('b', advertised('disk', 3, 'x'), 1e9, false).is).toBe('same')
   })
 
   it('refuses an apparent restart while the first process still sends, because one of the directories is a copy', () => {
     const identities = identitiesOf()
-    identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    const beside = identities.admit('b', shown('disk', 4, 'y', 'x'), 100, true)
+    identities.admit('b', advertised('disk', 3, 'x'), 0, false)
+    const beside = identities.admit('b', advertised('disk', 4, 'y', 'x'), 100, true)
     expect(beside).toMatchObject({ is: 'refused', kind: 'duplicate-id' })
-    expect(identities.admit('b', shown('disk', 3, 'x'), 100, true)).toEqual({ is: 'same' })
+    expect(identities.admit('b', advertised('disk', 3, 'x'), 100, true)).toEqual({ is: 'same' })
     // After a power failure the old connection was never closed. It must not keep the restarted peer out for long.
-    expect(identities.admit('b', shown('disk', 4, 'y', 'x'), 2101, true)).toEqual({ is: 'new', first: false })
+    expect(identities.admit('b', advertised('disk', 4, 'y', 'x'), 2101, true)).toEqual({
+      is: 'new',
+      first: false,
+    })
   })
 
   it('refuses other data under a known id while its process runs, and takes it afterwards', () => {
     const written: PeerRecord[] = []
     const identities = new PeerIdentities([], (record) => written.push(record), 100)
-    identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    expect(identities.admit('b', shown('other', 1, 'y'), 100, true)).toMatchObject({
+    identities.admit('b', advertised('disk', 3, 'x'), 0, false)
+    expect(identities.admit('b', advertised('other', 1, 'y'), 100, true)).toMatchObject({
       is: 'refused',
       kind: 'duplicate-peer',
     })
-    expect(identities.admit('b', shown('other', 1, 'y'), 1e9, false)).toEqual({ is: 'new', first: false })
+    expect(identities.admit('b', advertised('other', 1, 'y'), 1e9, false)).toEqual({
+      is: 'new',
+      first: false,
+    })
     expect(written.at(-1)).toMatchObject({ storageId: 'other' })
   })
 
   it('stores each new process once', () => {
     const written: PeerRecord[] = []
     const identities = new PeerIdentities([], (record) => written.push(record), 100)
-    identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    identities.admit('b', shown('disk', 3, 'x'), 1, false)
-    identities.admit('b', shown('disk', 2, 'w'), 2, false)
-    identities.admit('b', shown('disk', 4, 'y', 'x'), 3, false)
+    identities.admit('b', advertised('disk', 3, 'x'), 0, false)
+    identities.admit('b', advertised('disk', 3, 'x'), 1, false)
+    identities.admit('b', advertised('disk', 2, 'w'), 2, false)
+    identities.admit('b', advertised('disk', 4, 'y', 'x'), 3, false)
     expect(written).toEqual([
       { peer: 'b', storageId: 'disk', incarnation: 3, run: 'x' },
       { peer: 'b', storageId: 'disk', incarnation: 4, run: 'y' },
@@ -134,9 +143,9 @@ describe('PeerIdentities', () => {
       [500, 2500],
     ] as const) {
       const identities = new PeerIdentities([], () => undefined, heartbeatMs)
-      identities.admit('b', shown('disk', 3, 'x'), 0, false)
+      identities.admit('b', advertised('disk', 3, 'x'), 0, false)
       identities.heard('b', 1000)
-      const next = shown('disk', 4, 'y', 'x')
+      const next = advertised('disk', 4, 'y', 'x')
       expect(identities.admit('b', next, 1000 + liveMs, true).is, `${heartbeatMs}`).toBe('refused')
       expect(identities.admit('b', next, 1001 + liveMs, true).is, `${heartbeatMs}`).toBe('new')
     }
@@ -144,8 +153,8 @@ describe('PeerIdentities', () => {
 
   it('tracks each peer separately', () => {
     const identities = identitiesOf()
-    identities.admit('b', shown('disk', 3, 'x'), 0, false)
-    expect(identities.admit('c', shown('disk', 1, 'y'), 0, false)).toEqual({ is: 'new', first: true })
+    identities.admit('b', advertised('disk', 3, 'x'), 0, false)
+    expect(identities.admit('c', advertised('disk', 1, 'y'), 0, false)).toEqual({ is: 'new', first: true })
   })
 
   it('refuses a restored directory however often it is started, and explains the fix', () => {
@@ -161,9 +170,9 @@ describe('PeerIdentities', () => {
       for (const earlier of [identity.earlier, identity.earlier.slice(-32), []]) {
         expect(identities.admit('b', { ...identity, earlier }, 1e9, false).is).toBe('refused')
       }
-      const told = identities.admit('b', identity, 1e9, false)
-      expect(told).toMatchObject({ message: expect.stringContaining('restored or copied') })
-      expect(told).toMatchObject({ message: expect.stringContaining('Give it back its own directory') })
+      const reported = identities.admit('b', identity, 1e9, false)
+      expect(reported).toMatchObject({ message: expect.stringContaining('restored or copied') })
+      expect(reported).toMatchObject({ message: expect.stringContaining('Give it back its own directory') })
     }
     // Its own directory is accepted all the while.
     expect(identities.admit('b', folder.open(), 1e9, false).is).toBe('new')
@@ -212,7 +221,7 @@ describe('a start that is too old for the list in a handshake', () => {
   it('is shown to no other peer, and fits a hello with the newest 32', () => {
     const folder = new Folder()
     folder.openTimes(99)
-    const starts = new ShownStarts(folder.open())
+    const starts = new AdvertisedStarts(folder.open())
     const numbers = (peer: string) => starts.shownTo(peer).earlier.map(({ incarnation }) => incarnation)
     const newest = Array.from({ length: 32 }, (_, index) => 68 + index)
     expect(numbers('a')).toEqual(newest)

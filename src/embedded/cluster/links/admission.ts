@@ -79,14 +79,14 @@ export class PeerIdentities {
   }
 
   /** `connected` says whether the known process of `peer` still has a connection. */
-  admit(peer: string, shown: ProcessIdentity, nowMs: number, connected: boolean): Admission {
+  admit(peer: string, advertised: ProcessIdentity, nowMs: number, connected: boolean): Admission {
     const known = this.#known.get(peer)
-    if (known !== undefined && this.#isOvertaken(known, shown, nowMs)) return { is: 'overtaken' }
+    if (known !== undefined && this.#isOvertaken(known, advertised, nowMs)) return { is: 'overtaken' }
     const isLive = this.isLive(peer, nowMs, connected)
-    const message = known === undefined ? undefined : objection(peer, known, shown, isLive)
-    const kind = known?.storageId === shown.storageId ? 'duplicate-id' : 'duplicate-peer'
+    const message = known === undefined ? undefined : rejection(peer, known, advertised, isLive)
+    const kind = known?.storageId === advertised.storageId ? 'duplicate-id' : 'duplicate-peer'
     if (message !== undefined) return { is: 'refused', kind, message }
-    const { storageId, incarnation, run, earlier } = shown
+    const { storageId, incarnation, run, earlier } = advertised
     if (known?.run === run) {
       known.earlier = earlier
       return { is: 'same' }
@@ -100,19 +100,24 @@ export class PeerIdentities {
    * After a pause, this process reads the handshakes that have piled up in any order, including those of dead
    * processes. An earlier start that keeps dialling is alive, so its successor runs on a copy.
    */
-  #isOvertaken(known: Known, shown: ProcessIdentity, nowMs: number): boolean {
-    if (!known.earlier.some(({ run }) => run === shown.run)) return false
+  #isOvertaken(known: Known, advertised: ProcessIdentity, nowMs: number): boolean {
+    if (!known.earlier.some(({ run }) => run === advertised.run)) return false
     return nowMs - (known.overtakenAtMs ??= nowMs) <= this.#liveMs
   }
 }
 
-function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: boolean): string | undefined {
-  if (known.storageId !== shown.storageId) {
+function rejection(
+  peer: string,
+  known: Known,
+  advertised: ProcessIdentity,
+  isLive: boolean,
+): string | undefined {
+  if (known.storageId !== advertised.storageId) {
     return isLive
       ? `another process runs as peer '${peer}' with another folder${OR_RAN}, give each process an id of its own`
       : undefined
   }
-  if (known.run === shown.run) return undefined
+  if (known.run === advertised.run) return undefined
   // The first start on a copy looks like a restart, except that a restarted process has closed its old connections.
   if (isLive) {
     return (
@@ -120,11 +125,11 @@ function objection(peer: string, known: Known, shown: ProcessIdentity, isLive: b
       'stop the copy, and never start a peer on it'
     )
   }
-  const then = shown.earlier.find(({ incarnation }) => incarnation === known.incarnation)
+  const then = advertised.earlier.find(({ incarnation }) => incarnation === known.incarnation)
   if (then?.run === known.run) return undefined
-  if (then === undefined && shown.incarnation > known.incarnation) {
+  if (then === undefined && advertised.incarnation > known.incarnation) {
     return (
-      `peer '${peer}' is at start ${shown.incarnation}, but was seen at start ${known.incarnation}, which it has not ` +
+      `peer '${peer}' is at start ${advertised.incarnation}, but was seen at start ${known.incarnation}, which it has not ` +
       'listed in its handshake yet; it will be admitted once it confirms that start'
     )
   }

@@ -7,7 +7,7 @@ import { connectAsClient, type PeerProblem } from './client.ts'
 const refusal = new MandateError('FORBIDDEN', 'not for observers', { reason: 'not for observers' })
 
 /** The events of a client in ten seconds, while the peers answer like this. */
-async function told(answers: Readonly<Record<string, Error>>): Promise<readonly string[]> {
+async function reported(answers: Readonly<Record<string, Error>>): Promise<readonly string[]> {
   const clock = manualClock()
   const events: string[] = []
   const note = (problems: readonly PeerProblem[]): void => {
@@ -40,17 +40,17 @@ async function told(answers: Readonly<Record<string, Error>>): Promise<readonly 
 }
 
 it('the link ends with the refusal when every peer refuses the role of the client', async () => {
-  expect(await told({ a: refusal, b: refusal })).toEqual(['gone FORBIDDEN'])
+  expect(await reported({ a: refusal, b: refusal })).toEqual(['gone FORBIDDEN'])
 })
 
 it('ends with the reason when a majority refuses the role, and one peer is down', async () => {
-  expect(await told({ a: refusal, b: new Error('connection refused'), c: refusal })).toEqual([
+  expect(await reported({ a: refusal, b: new Error('connection refused'), c: refusal })).toEqual([
     'gone FORBIDDEN',
   ])
 })
 
 it('goes on while one peer does not answer, because that one may accept the credentials', async () => {
-  const events = await told({ a: refusal, b: new Error('connection refused') })
+  const events = await reported({ a: refusal, b: new Error('connection refused') })
   expect(events.length).toBeGreaterThan(5)
   expect(new Set(events)).toEqual(new Set(['a FORBIDDEN,b BACKEND_UNAVAILABLE']))
 })

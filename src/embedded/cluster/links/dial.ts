@@ -3,9 +3,9 @@ import type { Clock, Timer } from '../../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Frame } from '../../../seams/connector.ts'
 import type { ErrorReply } from '../wire/messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
-import { strangerProblem } from './identity.ts'
+import { unknownPeerProblem } from './identity.ts'
 import { readAnswer, type Welcome } from './handshake.ts'
-import { setPatientTimer } from './handshake-timeout.ts'
+import { setHandshakeTimer } from './handshake-timeout.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 import { kindOfReply } from '../wire/error-reply.ts'
 import { isBlank } from '../wire/peer-problem.ts'
@@ -67,7 +67,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   function awaitProcess(ms: number): void {
     outcome.progressed?.()
     timer?.cancel()
-    timer = setPatientTimer(clock, ms, () =>
+    timer = setHandshakeTimer(clock, ms, () =>
       fail(
         { kind: 'unreachable', reason: `${address} accepts connections but gives no answer in ${ms} ms` },
         'unreachable',
@@ -90,7 +90,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
           const refusal = problemOfRefusal(connection, answer.error, address)
           return fail(refusal, 'rejected', { ...answer.error, kind: refusal.kind, message: refusal.reason })
         }
-        const problem = strangerProblem(connection.identity, answer.welcome.peer, address)
+        const problem = unknownPeerProblem(connection.identity, answer.welcome.peer, address)
         if (problem !== undefined) return fail(problem, 'rejected')
         settled = true
         timer?.cancel()
@@ -104,7 +104,7 @@ export function dial(request: DialRequest, outcome: DialOutcome): Dial {
   const attempt = connector.dial(address, maxQueuedBytes, {
     connecting: () => {
       outcome.connecting?.()
-      timer = setPatientTimer(clock, connectMs, () =>
+      timer = setHandshakeTimer(clock, connectMs, () =>
         fail(
           { kind: 'connect-timeout', reason: `no answer from ${address} in ${connectMs} ms` },
           'unreachable',
@@ -134,5 +134,5 @@ function problemOfRefusal({ identity }: Connection, reply: ErrorReply, address: 
   const problem = { kind: kindOfReply(reply), reason: reply.message }
   const id = reply.details?.['peer'] ?? idOfOlderBlankPeer(reply.message)
   if (!isBlank(problem.kind) || typeof id !== 'string') return problem
-  return strangerProblem(identity, id, address) ?? problem
+  return unknownPeerProblem(identity, id, address) ?? problem
 }

@@ -8,15 +8,16 @@ import type { Clock, Timer } from '../../../seams/clock.ts'
  * How long a listener waits for each half of a handshake: TLS, and the hello. It is shorter than the time allowed for a
  * frame.
  */
-export const STRANGER_MS = 8000
+export const HELLO_TIMEOUT_MS = 8000
 const BUSY_HEARTBEATS = 10
 const TURNS = 8
 
 /** How long a peer waits for another one whose machine has accepted the connection. */
-export const busyMsOf = (heartbeatMs: number): number => Math.min(BUSY_HEARTBEATS * heartbeatMs, STRANGER_MS)
+export const busyMsOf = (heartbeatMs: number): number =>
+  Math.min(BUSY_HEARTBEATS * heartbeatMs, HELLO_TIMEOUT_MS)
 
 /** Fires after `ms`, and not before this process has had enough turns for a handshake and an answer. */
-export function setPatientTimer(clock: Pick<Clock, 'setTimer'>, ms: number, fire: () => void): Timer {
+export function setHandshakeTimer(clock: Pick<Clock, 'setTimer'>, ms: number, fire: () => void): Timer {
   let timer: Timer
   const wait = (turns: number): void => {
     timer = clock.setTimer(ms / TURNS, turns === 1 ? fire : () => wait(turns - 1))

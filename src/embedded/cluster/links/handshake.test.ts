@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { raft } from '../../../backends/raft.ts'
 import { isMandateError } from '../../../errors.ts'
-import { originalFounding } from '../wire/founding.ts'
+import { originalGeneration } from '../wire/generation.ts'
 import { encodeFrame, FrameReader, maxHandshakeBytes, type Frame } from '../tcp/frame.ts'
 import { peerHelloFrame, readAnswer, readHello, rejectOf, type PeerHello } from './handshake.ts'
 import { runningClusterIn } from '../wire/refusals.ts'
@@ -62,20 +62,22 @@ describe('the hello of a peer', () => {
       storageId: 's'.repeat(16),
       earlier: Array.from({ length: 33 }, () => ({ incarnation: 2 ** 53 - 1, run: 'f'.repeat(16) })),
     }
-    const shown = { isReady: false, proposal: null, highestToken: 2 ** 53 - 1, longestLeaseMs: 600_000 }
+    const advertised = { isReady: false, proposal: null, highestToken: 2 ** 53 - 1, longestLeaseMs: 600_000 }
     const besideRelease010 = peerHelloFrame({
       ...longest,
-      membership: { founding: originalFounding, ...shown },
+      membership: { founding: originalGeneration, ...advertised },
     })
     expect(besideRelease010.length).toBeLessThan(4 * 1024)
     const most = Array.from({ length: 63 }, (_, index) => `${index}`.padStart(64, 'p'))
     raft({ peers: Object.fromEntries(most.map((id) => [id, `${id}:1`])) })
-    const founding = {
+    const generation = {
       id: 'f'.repeat(16),
       tokenFloor: 2 ** 53 - 1,
       members: Object.fromEntries(most.map((id) => [id, 's'.repeat(16)])),
     }
-    expect(framesOf(peerHelloFrame({ ...longest, membership: { founding, ...shown } }))).toHaveLength(1)
+    expect(
+      framesOf(peerHelloFrame({ ...longest, membership: { founding: generation, ...advertised } })),
+    ).toHaveLength(1)
     const greeting = readHello(framesOf(peerHelloFrame(hello))[0] as Frame, { ...listener, peers: most })
     const refusal = greeting.is === 'refused' ? rejectOf(greeting.error) : undefined
     expect(refusal?.payload.length).toBeLessThan(maxHandshakeBytes)
@@ -120,26 +122,42 @@ describe('the hello of a peer', () => {
   })
 
   it('of an unknown id is read by a peer without data if it shows a member, because the list may be old', () => {
-    const isReadBy = (isMember: boolean, founding: typeof originalFounding | null, from = 'd'): boolean => {
-      const shown = { founding, isReady: false, proposal: null, highestToken: 0, longestLeaseMs: 0 }
-      const [frame] = framesOf(peerHelloFrame({ ...hello, from, membership: shown }))
+    const isReadBy = (
+      isMember: boolean,
+      generation: typeof originalGeneration | null,
+      from = 'd',
+    ): boolean => {
+      const advertised = {
+        founding: generation,
+        isReady: false,
+        proposal: null,
+        highestToken: 0,
+        longestLeaseMs: 0,
+      }
+      const [frame] = framesOf(peerHelloFrame({ ...hello, from, membership: advertised }))
       return readHello(frame!, { ...listener, isMember: () => isMember }).is === 'peer'
     }
-    expect(isReadBy(false, originalFounding)).toBe(true)
-    expect(isReadBy(false, originalFounding, 'a')).toBe(false)
+    expect(isReadBy(false, originalGeneration)).toBe(true)
+    expect(isReadBy(false, originalGeneration, 'a')).toBe(false)
     expect(isReadBy(false, null)).toBe(false)
-    expect(isReadBy(true, originalFounding)).toBe(false)
+    expect(isReadBy(true, originalGeneration)).toBe(false)
   })
 
   it.each([
     ['b', null, 'a', undefined],
     ['x', null, 'a', { id: 'x', hasData: false }],
-    ['b', originalFounding, 'a', { id: 'b', hasData: true }],
-    ['x', originalFounding, 'y', undefined],
+    ['b', originalGeneration, 'a', { id: 'b', hasData: true }],
+    ['x', originalGeneration, 'y', undefined],
   ])(
     'of another cluster, from %s with the founding %j to %s, names the rival %j',
-    (from, founding, to, rival) => {
-      const membership = { founding, isReady: true, proposal: null, highestToken: 0, longestLeaseMs: 0 }
+    (from, generation, to, rival) => {
+      const membership = {
+        founding: generation,
+        isReady: true,
+        proposal: null,
+        highestToken: 0,
+        longestLeaseMs: 0,
+      }
       const [frame] = framesOf(peerHelloFrame({ ...hello, from, to, cluster: 'other', membership }))
       const greeting = readHello(frame!, listener)
       expect(Reflect.get(greeting, 'rival')).toEqual(rival)

@@ -18,12 +18,17 @@ import {
 import { jsonCodec } from '../wire/codec.ts'
 import { roles, type Role } from '../../../seams/connector.ts'
 import { encodeFrame, type Frame } from '../tcp/frame.ts'
-import { clusterPlan, shownReplica, type ClusterPlan, type ShownReplica } from '../wire/discovery-messages.ts'
-import { highestStart, type Founding, type ShownMembership } from '../wire/founding.ts'
-import { errorReply, foundingFields, type ErrorReply } from '../wire/messages.ts'
+import {
+  clusterPlan,
+  advertisedReplica,
+  type ClusterPlan,
+  type AdvertisedReplica,
+} from '../wire/discovery-messages.ts'
+import { highestStart, type ClusterGeneration, type AdvertisedMembership } from '../wire/generation.ts'
+import { errorReply, generationFields, type ErrorReply } from '../wire/messages.ts'
 import {
   PROTOCOL,
-  stranger,
+  unknownPeer,
   wrongAddress,
   wrongCluster,
   wrongEngine,
@@ -51,7 +56,7 @@ export interface PeerHello extends ProcessIdentity {
    */
   readonly seen: number | null
   /** Absent if the sender runs a version without foundings. */
-  readonly membership?: ShownMembership
+  readonly membership?: AdvertisedMembership
   /** Where a replica of a discovered cluster listens. A host such as 0.0.0.0 stands for the one that it dials from. */
   readonly address?: string
 }
@@ -64,22 +69,22 @@ interface ClientHello {
   /** The role that the client needs. Absent if it runs a version without roles. */
   readonly role?: Role
   /** Set if the client is a replica that is looking for others. */
-  readonly question?: Question
+  readonly question?: DiscoveryRequest
 }
 
 /** The question of a replica that looks for others. */
-export interface Question {
+export interface DiscoveryRequest {
   /** The cluster that the replica proposes to bootstrap. */
   readonly proposal: ClusterPlan | null
   /** True if an operator asks to bootstrap the cluster with the replicas that are running. */
   readonly bootstrap: boolean
-  readonly news?: News | undefined
+  readonly news?: StopAnnouncement | undefined
   /** True if an operator declares that the missing voters will never return. */
   readonly recover?: boolean | undefined
 }
 
 /** Announces that a replica has stopped for good. Older releases also send it with `isStopping` false. */
-interface News {
+interface StopAnnouncement {
   readonly storageId: string
   readonly isStopping: boolean
 }
@@ -88,27 +93,29 @@ export interface Welcome extends ProcessIdentity {
   readonly peer: string
   readonly cluster: string
   /** Absent in an answer to a client, and from a version without foundings. */
-  readonly membership?: ShownMembership
+  readonly membership?: AdvertisedMembership
   /** Tells a client the current peers' addresses. Absent if the peers have not changed. */
   readonly peers?: Readonly<Record<string, string>>
   /** The answer to a question. Absent if the peer has a fixed list. */
-  readonly replica?: ShownReplica
+  readonly replica?: AdvertisedReplica
 }
 
 const engine = optional(oneOf<EngineName>('raft', 'paxos', 'bully', 'bully-classic'))
 const label = text(253)
 const start = { incarnation: count, run: text(128, 1) }
 const identity = { storageId: label, ...start, earlier: list(object<Start>(start), MAX_EARLIER) }
-const founding = nullable(object<Founding>({ ...foundingFields, tokenFloor: countTo(highestStart + 1) }))
+const generation = nullable(
+  object<ClusterGeneration>({ ...generationFields, tokenFloor: countTo(highestStart + 1) }),
+)
 const membership = optional(
-  object<ShownMembership>({
-    founding,
+  object<AdvertisedMembership>({
+    founding: generation,
     isReady: flag,
     address: optional(text(512)),
     peers: optional(textRecord(PEERS_BYTES_MAX)),
     changedAt: optional(object({ term: count, index: count })),
     replaces: optional(flag),
-    proposal: founding,
+    proposal: generation,
     highestToken: count,
     longestLeaseMs: duration,
   }),
@@ -138,10 +145,10 @@ const clientHellos = jsonCodec(
     cluster: nullable(label),
     role: optional(oneOf<Role>(...roles)),
     question: optional(
-      object<Question>({
+      object<DiscoveryRequest>({
         proposal: nullable(clusterPlan),
         bootstrap: flag,
-        news: optional(object<News>({ storageId: label, isStopping: flag })),
+        news: optional(object<StopAnnouncement>({ storageId: label, isStopping: flag })),
         recover: optional(flag),
       }),
     ),
@@ -155,7 +162,7 @@ const welcomes = jsonCodec(
     membership,
     ...identity,
     peers: optional(textRecord(PEERS_BYTES_MAX)),
-    replica: optional(shownReplica),
+    replica: optional(advertisedReplica),
   }),
 )
 const rejects = jsonCodec('Reject', errorReply)
@@ -168,12 +175,12 @@ export const clientHello = (cluster: string | null, speaks: EngineName = 'raft',
   type: 'client-hello',
   payload: clientHellos.encode({ protocol: PROTOCOL, engine: speaks, cluster, ...(role && { role }) }),
 })
-export const questionHello = (question: Question, speaks: EngineName = 'raft'): Frame => ({
+export const discoveryHello = (request: DiscoveryRequest, speaks: EngineName = 'raft'): Frame => ({
   type: 'client-hello',
-  payload: clientHellos.encode({ protocol: PROTOCOL, engine: speaks, cluster: null, question }),
+  payload: clientHellos.encode({ protocol: PROTOCOL, engine: speaks, cluster: null, question: request }),
 })
 /** The answer to a question. */
-export const answerOf = (replica: ShownReplica): Frame => {
+export const answerOf = (replica: AdvertisedReplica): Frame => {
   const { id: peer, cluster, storageId } = replica
   return welcomeOf({ peer, cluster, storageId, incarnation: 0, run: storageId, earlier: [], replica })
 }
@@ -188,7 +195,7 @@ const bytesOf = ({ type, payload }: Frame): Buffer => encodeFrame(type, payload)
 
 export type Greeting =
   | { readonly is: 'peer'; readonly hello: PeerHello }
-  | { readonly is: 'client'; readonly role: Role; readonly question?: Question | undefined }
+  | { readonly is: 'client'; readonly role: Role; readonly question?: DiscoveryRequest | undefined }
   | { readonly is: 'refused'; readonly error: ErrorReply; readonly rival?: Rival }
 
 /** The first frame of an accepted connection. @throws PROTOCOL_ERROR */
@@ -198,9 +205,9 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   // Checked first, because the other fields of another version may differ.
   const foreign = wrongProtocol(anyHellos.decode(frame.payload).protocol)
   if (foreign !== null) return { is: 'refused', error: foreign }
-  const isQuestion =
+  const isDiscoveryRequest =
     frame.type === 'client-hello' && clientHellos.decode(frame.payload).question !== undefined
-  if (waits !== undefined && !isQuestion)
+  if (waits !== undefined && !isDiscoveryRequest)
     return { is: 'refused', error: { code: 'BACKEND_UNAVAILABLE', message: waits() } }
   if (frame.type === 'client-hello') {
     const hello = clientHellos.decode(frame.payload)
@@ -224,16 +231,17 @@ export function readHello(frame: Frame, listener: Listener): Greeting {
   }
   const error =
     wrongAddress(hello.to, self) ??
-    (isUnlistedMember(hello, listener) ? null : stranger(hello.from, listener))
+    (isUnlistedMember(hello, listener) ? null : unknownPeer(hello.from, listener))
   return error === null ? { is: 'peer', hello } : { is: 'refused', error }
 }
 
 /** True for a member that this peer does not know, because it has no data or its log lags. */
-function isUnlistedMember({ from, address, membership: shown }: PeerHello, listener: Listener): boolean {
+function isUnlistedMember({ from, address, membership: advertised }: PeerHello, listener: Listener): boolean {
   const { engine: ours = 'raft', self, isMember, isBehind } = listener
   if (listener.isOpen === true) return from !== self && address !== undefined
-  if (ours !== 'raft' || from === self || shown === undefined || shown.founding === null) return false
-  return isMember?.() === false || isBehind?.(shown) === true
+  if (ours !== 'raft' || from === self || advertised === undefined || advertised.founding === null)
+    return false
+  return isMember?.() === false || isBehind?.(advertised) === true
 }
 
 export type Answer =

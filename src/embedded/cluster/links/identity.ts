@@ -6,7 +6,7 @@ import type { Problem } from '../../../errors/kinds.ts'
 /**
  * Explains why the other end is not the peer `id`. Returns undefined if it is, or if connections are not authenticated.
  */
-export function strangerProblem(
+export function unknownPeerProblem(
   identity: Connection['identity'],
   id: string,
   address: string,

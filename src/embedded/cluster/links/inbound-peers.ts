@@ -7,7 +7,7 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Connection, Frame } from '../../../seams/connector.ts'
 import type { ProcessIdentity } from '../../../seams/storage.ts'
 import type { Lane, TransportEvents } from '../../../seams/transport.ts'
-import type { ShownMembership } from '../wire/founding.ts'
+import type { AdvertisedMembership } from '../wire/generation.ts'
 import { dialledFrom, type AddressBook } from '../roster/address-book.ts'
 import type { Membership } from '../membership/membership.ts'
 import type { ErrorReply, PeerRecord } from '../wire/messages.ts'
@@ -15,11 +15,11 @@ import { maxBulkBytes, maxUrgentBytes } from '../tcp/frame.ts'
 import type { Wire } from '../wire/wire.ts'
 import { PeerIdentities } from './admission.ts'
 import { messageIn, peerHello, welcomeOf, type PeerHello, type Welcome } from './handshake.ts'
-import { strangerProblem } from './identity.ts'
+import { unknownPeerProblem } from './identity.ts'
 import type { LinkFailures } from './link-failures.ts'
 import { RESTARTED } from './peer-link.ts'
 import { Receipts } from './receipts.ts'
-import { ShownStarts } from './starts.ts'
+import { AdvertisedStarts } from './starts.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 import { unavailableReply } from '../wire/error-reply.ts'
 
@@ -45,7 +45,7 @@ export interface InboundPeersOptions extends ProcessIdentity {
   readonly clock: Clock
 }
 
-export interface InboundPeersParts<ToPeer> {
+export interface InboundPeersDeps<ToPeer> {
   readonly wire: Pick<Wire<ToPeer, never, never>, 'engine' | 'peers'>
   readonly failures: LinkFailures
   /** Process `run` of the peer has connected, or has shown a change. */
@@ -56,8 +56,8 @@ export interface InboundPeersParts<ToPeer> {
 
 export class InboundPeers<ToPeer> {
   readonly #options: InboundPeersOptions
-  readonly #parts: InboundPeersParts<ToPeer>
-  readonly #starts: ShownStarts
+  readonly #deps: InboundPeersDeps<ToPeer>
+  readonly #starts: AdvertisedStarts
   /** The last process of each peer that reported a different founding. */
   readonly #otherRuns = new Map<string, string>()
   readonly #identities: PeerIdentities
@@ -66,18 +66,18 @@ export class InboundPeers<ToPeer> {
   /** Each peer's connections, oldest first. */
   readonly #connections = new Map<string, Map<Connection, Receipts>>()
 
-  constructor(options: InboundPeersOptions, parts: InboundPeersParts<ToPeer>) {
+  constructor(options: InboundPeersOptions, deps: InboundPeersDeps<ToPeer>) {
     const { remembered = [], remember = () => undefined, heartbeatMs } = options
     this.#options = options
-    this.#parts = parts
-    this.#starts = new ShownStarts(options)
+    this.#deps = deps
+    this.#starts = new AdvertisedStarts(options)
     this.#identities = new PeerIdentities(remembered, remember, heartbeatMs)
   }
 
   /** The first frame to a peer that this one dials. */
   hello(to: string, lane: Lane): Frame {
     const { self: from, cluster, discovery } = this.#options
-    const { engine } = this.#parts.wire
+    const { engine } = this.#deps.wire
     const seen = this.#identities.seen(to)
     return peerHello({
       engine,
@@ -87,21 +87,21 @@ export class InboundPeers<ToPeer> {
       lane,
       seen,
       ...(discovery && { address: discovery.ownAddress() }),
-      ...this.#membershipShown,
+      ...this.#advertisedMembership,
       ...this.#starts.shownTo(to),
     })
   }
 
-  /** Builds the answer to a hello. `to` is null for a client. For `replaces`, see `ShownMembership`. */
+  /** Builds the answer to a hello. `to` is null for a client. For `replaces`, see `AdvertisedMembership`. */
   welcome(to: string | null, replaces = false): Frame {
     const { self: peer, cluster, peers, discovery } = this.#options
-    const { membership } = to === null ? {} : this.#membershipShown
-    const shown = membership && { membership: replaces ? { ...membership, replaces } : membership }
+    const { membership } = to === null ? {} : this.#advertisedMembership
+    const advertised = membership && { membership: replaces ? { ...membership, replaces } : membership }
     const today = to === null && !this.areListed ? { peers: discovery?.book.gateways ?? peers } : {}
-    return welcomeOf({ peer, cluster, ...shown, ...today, ...this.#starts.shownTo(to) })
+    return welcomeOf({ peer, cluster, ...advertised, ...today, ...this.#starts.shownTo(to) })
   }
 
-  get #membershipShown(): { readonly membership?: ShownMembership } {
+  get #advertisedMembership(): { readonly membership?: AdvertisedMembership } {
     const { membership } = this.#options
     return membership === undefined ? {} : { membership: membership.shown }
   }
@@ -124,17 +124,17 @@ export class InboundPeers<ToPeer> {
     const { from, lane } = hello
     const { self, membership, peers } = this.#options
     // A member that is not in the list of a blank peer shows its address, which its certificate must name.
-    const stranger = strangerProblem(
+    const unknownPeer = unknownPeerProblem(
       connection.identity,
       from,
       peers[from] || hello.membership?.address || '',
     )
-    if (stranger !== undefined) {
-      const { kind, reason } = stranger
+    if (unknownPeer !== undefined) {
+      const { kind, reason } = unknownPeer
       return { code: 'UNAUTHORIZED', kind, message: reason, details: { reason } }
     }
     this.#starts.asked(from, hello.seen)
-    const isNews = membership?.isNews(from, hello) === true
+    const isNew = membership?.isNews(from, hello) === true
     const wasBlank = membership?.founding === null
     if (membership?.letsReplace(from, hello, this.#known(from)) === true) {
       // The peer takes part once enough members have given this answer, and then connects again.
@@ -146,13 +146,13 @@ export class InboundPeers<ToPeer> {
       const waits: Problem = { kind: 'peer-not-ready', reason: `peer '${self}' does not vote yet` }
       return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
     }
-    const objection = this.#admit(from, hello, false)
+    const rejection = this.#admit(from, hello, false)
     // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
-    if (wasBlank ? isNews : this.#isNewOfOtherFounding(hello)) this.#parts.seen(from, hello.run)
+    if (wasBlank ? isNew : this.#isNewOfOtherGeneration(hello)) this.#deps.seen(from, hello.run)
     if (wasBlank) return unavailableReply(self, membership.problem)
-    if (objection === RESTARTED) return unavailableReply(self, objection)
-    if (objection !== undefined)
-      return { code: 'DUPLICATE_ID', kind: objection.kind, message: objection.reason, details: { id: from } }
+    if (rejection === RESTARTED) return unavailableReply(self, rejection)
+    if (rejection !== undefined)
+      return { code: 'DUPLICATE_ID', kind: rejection.kind, message: rejection.reason, details: { id: from } }
     // Earlier connections of the same process stay open, because messages on them still count.
     this.#keepNewest(from, MAX_INBOUND - 1)
     this.#receive(from, lane, connection)
@@ -160,7 +160,7 @@ export class InboundPeers<ToPeer> {
       from,
       hello.address && dialledFrom(connection.remote, hello.address),
     )
-    this.#parts.seen(from, hello.run)
+    this.#deps.seen(from, hello.run)
     return undefined
   }
 
@@ -168,7 +168,7 @@ export class InboundPeers<ToPeer> {
    * Whether a process has another founding. True only once per process, so that a stray one cannot keep breaking the
    * link to the real peer.
    */
-  #isNewOfOtherFounding({ from, run, membership }: PeerHello): boolean {
+  #isNewOfOtherGeneration({ from, run, membership }: PeerHello): boolean {
     const other = membership?.founding?.id
     if (other === undefined || other === this.#options.membership?.founding?.id) return false
     if (this.#otherRuns.get(from) === run || this.#known(from).isLive) return false
@@ -178,7 +178,7 @@ export class InboundPeers<ToPeer> {
 
   #receive(from: string, lane: Lane, connection: Connection): void {
     const { clock } = this.#options
-    const { wire, failures, events } = this.#parts
+    const { wire, failures, events } = this.#deps
     const connections = this.#connections.get(from) ?? new Map<Connection, Receipts>()
     const receipts = new Receipts(clock, (frame) => connection.send(frame))
     this.#connections.set(from, connections.set(connection, receipts))
@@ -205,11 +205,11 @@ export class InboundPeers<ToPeer> {
    * Returns why the process may not act as `peer`, or undefined if it may. `letsIn` means that it has accepted this
    * one.
    */
-  #admit(peer: string, shown: Welcome | PeerHello, letsIn: boolean): Problem | undefined {
-    const objection = this.#options.membership?.met(peer, shown, { ...this.#known(peer), letsIn })
-    if (objection !== undefined) return { kind: 'peer-not-ready', reason: objection }
+  #admit(peer: string, advertised: Welcome | PeerHello, letsIn: boolean): Problem | undefined {
+    const rejection = this.#options.membership?.met(peer, advertised, { ...this.#known(peer), letsIn })
+    if (rejection !== undefined) return { kind: 'peer-not-ready', reason: rejection }
     const now = this.#options.clock.monotonicMs()
-    const admission = this.#identities.admit(peer, shown, now, this.isConnected(peer))
+    const admission = this.#identities.admit(peer, advertised, now, this.isConnected(peer))
     if (admission.is === 'overtaken') return RESTARTED
     if (admission.is === 'refused') return { kind: admission.kind, reason: admission.message }
     this.#identities.heard(peer, now)

@@ -7,18 +7,21 @@ import type { Connection, ConnectionEvents, Connector, Listening, Role } from '.
 import type { ErrorReply } from '../wire/messages.ts'
 import { maxHandshakeBytes } from '../tcp/frame.ts'
 import { forbidden, mayActAs } from './identity.ts'
-import type { ShownReplica } from '../wire/discovery-messages.ts'
-import { answerOf, readHello, rejectOf, type PeerHello, type Question } from './handshake.ts'
-import { setPatientTimer, STRANGER_MS } from './handshake-timeout.ts'
+import type { AdvertisedReplica } from '../wire/discovery-messages.ts'
+import { answerOf, readHello, rejectOf, type PeerHello, type DiscoveryRequest } from './handshake.ts'
+import { setHandshakeTimer, HELLO_TIMEOUT_MS } from './handshake-timeout.ts'
 import type { Listener as Greeter, Rival } from '../wire/refusals.ts'
 
 /** Above this number, the stranger that has waited longest is disconnected. */
-const MAX_STRANGERS = 256
+const MAX_PENDING_CONNECTIONS = 256
 
-const isOrder = (question: Question | undefined): boolean =>
-  question?.recover === true || question?.bootstrap === true
+const isOrder = (request: DiscoveryRequest | undefined): boolean =>
+  request?.recover === true || request?.bootstrap === true
 
-export type AnswerQuestion = (question: Question, identity: Connection['identity']) => ShownReplica
+export type DiscoveryHandler = (
+  request: DiscoveryRequest,
+  identity: Connection['identity'],
+) => AdvertisedReplica
 
 export interface ListenerEvents {
   /** Welcomes the connection and takes it with `handOver`, or returns the reason for refusing it. */
@@ -28,7 +31,7 @@ export interface ListenerEvents {
    * Answers a replica that looks for others. If absent, the replica is served as a client, which shows that this peer
    * has a fixed list.
    */
-  readonly asked?: AnswerQuestion | undefined
+  readonly asked?: DiscoveryHandler | undefined
   /** Called when an operator declares that the missing peers of a fixed list will never return. */
   recover?(): void
   /** A peer of another cluster has dialled this one. */
@@ -49,7 +52,7 @@ export interface ListenerOptions {
 export class PeerListener {
   readonly #options: ListenerOptions
   /** The connections that have not sent a hello yet, each with a function that stops tracking it. */
-  readonly #strangers = new Map<Connection, () => void>()
+  readonly #pendingConnections = new Map<Connection, () => void>()
   #listening: Listening | undefined
   #closed = false
 
@@ -78,7 +81,7 @@ export class PeerListener {
   async close(): Promise<void> {
     this.#closed = true
     const closed = this.#listening?.close()
-    for (const stranger of this.#strangers.keys()) this.#dismiss(stranger)
+    for (const pending of this.#pendingConnections.keys()) this.#dismiss(pending)
     await closed
   }
 
@@ -88,7 +91,7 @@ export class PeerListener {
     const { clock, greeter, events } = this.#options
     this.#makeRoom()
     let error: ErrorReply | undefined
-    const stranger: ConnectionEvents = {
+    const pending: ConnectionEvents = {
       frame: (frame) => {
         // Decode first, so that an invalid hello closes the connection while it still counts as a stranger.
         const greeting = readHello(frame, greeter)
@@ -117,27 +120,30 @@ export class PeerListener {
         if (garbage) events.turnedAway(connection.remote, { code: 'PROTOCOL_ERROR', message: reason })
       },
     }
-    connection.handOver(stranger, maxHandshakeBytes)
-    const timer = setPatientTimer(clock, STRANGER_MS, () => {
+    connection.handOver(pending, maxHandshakeBytes)
+    const timer = setHandshakeTimer(clock, HELLO_TIMEOUT_MS, () => {
       leave()
       connection.destroy()
-      events.turnedAway(connection.remote, { code: 'TIMEOUT', message: `no hello within ${STRANGER_MS} ms` })
+      events.turnedAway(connection.remote, {
+        code: 'TIMEOUT',
+        message: `no hello within ${HELLO_TIMEOUT_MS} ms`,
+      })
     })
     const leave = (): void => {
       timer.cancel()
-      this.#strangers.delete(connection)
+      this.#pendingConnections.delete(connection)
     }
-    this.#strangers.set(connection, leave)
+    this.#pendingConnections.set(connection, leave)
   }
 
   #makeRoom(): void {
-    if (this.#strangers.size < MAX_STRANGERS) return
-    const [oldest] = this.#strangers.keys()
+    if (this.#pendingConnections.size < MAX_PENDING_CONNECTIONS) return
+    const [oldest] = this.#pendingConnections.keys()
     if (oldest !== undefined) this.#dismiss(oldest)
   }
 
-  #dismiss(stranger: Connection): void {
-    this.#strangers.get(stranger)?.()
-    stranger.destroy()
+  #dismiss(pending: Connection): void {
+    this.#pendingConnections.get(pending)?.()
+    pending.destroy()
   }
 }

@@ -186,9 +186,9 @@ export class PeerLink {
       failed: fail,
       welcomed: (first, welcome) => {
         urgent = first
-        const objection = this.#options.objection(welcome)
-        if (objection !== undefined)
-          return fail({ ...objection, ending: objection === RESTARTED ? 'broken' : 'rejected' })
+        const rejection = this.#options.objection(welcome)
+        if (rejection !== undefined)
+          return fail({ ...rejection, ending: rejection === RESTARTED ? 'broken' : 'rejected' })
         first.handOver(
           {
             closed: (reason) => fail({ reason, kind: 'unreachable', ending: 'broken' }),

@@ -9,7 +9,7 @@ import type { ProcessIdentity, Start } from '../../../seams/storage.ts'
 /** How many recent starts are shown. Together with the requested one, they fill the list in the handshake. */
 const NEWEST = 32
 
-export class ShownStarts {
+export class AdvertisedStarts {
   readonly #identity: ProcessIdentity
   /** The start that each peer requested last. */
   readonly #asked = new Map<string, Start>()

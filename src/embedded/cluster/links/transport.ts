@@ -16,7 +16,7 @@ import { InboundPeers, type InboundPeersOptions } from './inbound-peers.ts'
 import { LinkFailures, type LinkCounts, type ReportedFailure } from './link-failures.ts'
 import { busyMsOf } from './handshake-timeout.ts'
 import { PeerLink } from './peer-link.ts'
-import { PeerListener, type AnswerQuestion } from './listener.ts'
+import { PeerListener, type DiscoveryHandler } from './listener.ts'
 import type { FailureKind } from '../../../errors/kinds.ts'
 import { toError } from '../wire/error-reply.ts'
 
@@ -25,7 +25,7 @@ const DEFAULT_MAX_CLIENTS = 10_000
 
 export interface PeerTransportOptions extends InboundPeersOptions {
   /** Answers replicas that look for each other. Not set if the list of peers is fixed. */
-  readonly asked?: AnswerQuestion | undefined
+  readonly asked?: DiscoveryHandler | undefined
   /** Whether this other id may be that of our cluster, whose list of peers has grown. */
   readonly mayBeOwn?: ((cluster: string) => boolean) | undefined
   /** Called when this peer has no data, and such a cluster runs. */
@@ -112,7 +112,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         isOpen: options.discovery !== undefined,
         wasPeer: (id) => this.#peers.wasLetIn(id),
         isMember: () => options.membership?.founding !== null,
-        isBehind: (shown) => options.membership?.isBehind(shown) === true,
+        isBehind: (advertised) => options.membership?.isBehind(advertised) === true,
       },
       clock,
       events: {
@@ -250,7 +250,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
           const running = error && runningClusterIn(error)
           if (running !== undefined) this.#options.membership?.blank.metOtherCluster()
           if (error?.details?.['isUnlisted'] === true) this.#met({ id: peer, hasData: false })
-          if (this.#isFounding(error)) return
+          if (this.#isBootstrapping(error)) return
           const { membership, mayBeOwn, foundOwn } = this.#options
           if (running !== undefined && membership?.founding === null && mayBeOwn?.(running) === true)
             return foundOwn?.(running)
@@ -269,7 +269,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
   }
 
   /** While one of two peers is blank, they disconnect after each handshake. That is not a failure. */
-  #isFounding(error: ErrorReply | undefined): boolean {
+  #isBootstrapping(error: ErrorReply | undefined): boolean {
     return error === undefined
       ? this.#options.membership?.founding === null
       : error.code === 'BACKEND_UNAVAILABLE'

@@ -5,7 +5,7 @@
 import { unwatchFile, watchFile } from 'node:fs'
 import { open, type FileHandle } from 'node:fs/promises'
 
-const LOOK_MS = 2000
+const CHECK_MS = 2000
 
 const FIXES = {
   deleted: 'restart this peer',
@@ -22,7 +22,7 @@ export function watchForDeletion(path: string, deleted: (error: Error) => void):
     isWatching = false
     unwatchFile(path, changed)
   }
-  const look = async (): Promise<void> => {
+  const check = async (): Promise<void> => {
     const loss = await lossOf(path)
     if (loss === undefined || !isWatching) return
     unwatch()
@@ -31,8 +31,8 @@ export function watchForDeletion(path: string, deleted: (error: Error) => void):
       new Error(`${path} was ${loss} while the peer was running, so its votes are no longer on disk: ${fix}`),
     )
   }
-  const changed = (): void => void look()
-  watchFile(path, { persistent: false, interval: LOOK_MS }, changed)
+  const changed = (): void => void check()
+  watchFile(path, { persistent: false, interval: CHECK_MS }, changed)
   return unwatch
 }
 

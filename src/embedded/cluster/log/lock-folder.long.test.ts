@@ -109,9 +109,9 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
     while (racing.length > 0) {
       const answers = Promise.all(racing.map((child) => line(child)))
       for (const child of racing) child.stdin!.write('go')
-      const said = await answers
-      expect(said.toSorted()).toEqual([...Array<string>(racing.length - 1).fill(refusal.code), 'held'])
-      const winner = racing[said.indexOf('held')]!
+      const output = await answers
+      expect(output.toSorted()).toEqual([...Array<string>(racing.length - 1).fill(refusal.code), 'held'])
+      const winner = racing[output.indexOf('held')]!
       await kill(winner)
       racing = racing.filter((child) => child !== winner)
     }

@@ -188,7 +188,7 @@ class LogStorage implements Storage<LogRecord> {
       // A completely truncated log no longer names its owner.
       const isNameless = missing > 0 && contents.records.length === 0
       const storageId = isNameless ? '' : this.#checkIdentity(path, contents)
-      if (missing > 0) return await this.#startOver(path, contents.end, missing)
+      if (missing > 0) return await this.#reinitialize(path, contents.end, missing)
       if (contents.tornBytes > 0) this.#cutOff(this.#fd, path, contents)
       rewriteLastGroup(this.#fd, contents)
       const earlier = startsOf(contents.records)
@@ -219,7 +219,7 @@ class LogStorage implements Storage<LogRecord> {
   }
 
   /** Sets a truncated log aside and starts an empty one. To the other peers this looks like a lost disk. */
-  #startOver(file: string, offset: number, missing: number): Promise<Recovered<LogRecord>> {
+  #reinitialize(file: string, offset: number, missing: number): Promise<Recovered<LogRecord>> {
     const reason = `it was truncated, its last ${missing} bytes are lost, and votes may be forgotten with them`
     const message =
       `${file} is incomplete: ${reason}. This peer renames it to ${file}.old, reinitializes without data, and takes ` +

@@ -7,14 +7,14 @@
  * cores, and their answers back. It knows nothing of elections.
  *
  * A new engine needs a `Core` for its peers, an `EngineMessages` with the shapes of its messages (`logless-wire.ts`
- * makes the wire from it), and, in `backends/`, a session that sends `AskMessage` over a `GatewayLink`.
+ * makes the wire from it), and, in `backends/`, a session that sends `RequestMessage` over a `GatewayLink`.
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { SessionHost } from '../../protocols/registry/types.ts'
 import type { Shape } from '../wire/shapes.ts'
-import type { Leaderships } from '../wire/founding.ts'
-import type { AskStatus, TellStatus } from '../wire/memos.ts'
+import type { Leaderships } from '../wire/generation.ts'
+import type { StatusQuery, StatusResponse } from '../wire/memos.ts'
 import type { ElectionStatus, ErrorReply } from '../wire/messages.ts'
 import type { HandoverFromPeer, HandoverMessage, HandoverToPeer } from '../wire/handover-router.ts'
 import type { Problem } from '../../../errors/kinds.ts'
@@ -119,7 +119,7 @@ export type CarriedMessage<Request, Reply> =
   | HandoverMessage
 
 /** From a session or an operator to its peer. */
-export type AskMessage<Request> =
+export type RequestMessage<Request> =
   | {
       readonly type: 'ask'
       readonly session: SessionKey
@@ -129,7 +129,7 @@ export type AskMessage<Request> =
       /** The session was never open, so it leads nothing. */
       readonly isNew?: boolean
     }
-  | AskStatus
+  | StatusQuery
   | HandoverToPeer
 
 /** From a peer to its sessions and operators. */
@@ -140,7 +140,7 @@ export type AnswerMessage<Reply> =
       readonly from: PeerId
       readonly replies: readonly Reply[]
     }
-  | TellStatus
+  | StatusResponse
   | HandoverFromPeer
   | { readonly type: 'error'; readonly error: ErrorReply }
 

@@ -4,7 +4,7 @@ import { memoryDisk } from '../../../testing/memory-storage.ts'
 import type { Lane, TransportEvents } from '../../../seams/transport.ts'
 import { object, text } from '../wire/shapes.ts'
 import type { LogRecord } from '../wire/messages.ts'
-import type { AskMessage, CarriedMessage, Core } from './core.ts'
+import type { RequestMessage, CarriedMessage, Core } from './core.ts'
 import { carriedAtOnce } from './core.ts'
 import { startEnginePeer } from './logless-engine.ts'
 
@@ -22,7 +22,7 @@ const echo: Core<string, string, { readonly text: string }> = {
 
 async function peerOf(sent: Sent[]) {
   const clock = manualClock()
-  let events: TransportEvents<CarriedMessage<string, string>, AskMessage<string>> | undefined
+  let events: TransportEvents<CarriedMessage<string, string>, RequestMessage<string>> | undefined
   const peer = await startEnginePeer<string, string, { readonly text: string }>({
     engine: 'paxos',
     createCore: () => echo,

@@ -9,12 +9,12 @@ import type { SessionHost } from '../../protocols/registry/types.ts'
 import { startEmbeddedPeer, type EmbeddedPeer } from '../peer/embedded-peer.ts'
 import type { Link as HolderLink } from '../peer/peer-engine.ts'
 import type { EngineHost, PeerEngine } from '../peer/peer-engine.ts'
-import type { Leaderships } from '../wire/founding.ts'
+import type { Leaderships } from '../wire/generation.ts'
 import type { LogRecord, PeerStatus } from '../wire/messages.ts'
 import { withOwnProblem } from '../wire/peer-problem.ts'
 import { HandoverRouter } from '../wire/handover-router.ts'
 import { Compaction } from './compaction.ts'
-import type { AnswerMessage, AskMessage, CarriedMessage, Core, CoreEffect, CoreInput } from './core.ts'
+import type { AnswerMessage, RequestMessage, CarriedMessage, Core, CoreEffect, CoreInput } from './core.ts'
 import { coreSession, isCut } from './core.ts'
 import type { EnginePeerOptions } from './peer-options.ts'
 import { Lanes } from './lanes.ts'
@@ -30,7 +30,7 @@ type Link<Reply> = HolderLink<AnswerMessage<Reply>>
 
 export type EnginePeer<Request, Reply> = EmbeddedPeer<
   CarriedMessage<Request, Reply>,
-  AskMessage<Request>,
+  RequestMessage<Request>,
   AnswerMessage<Reply>
 >
 
@@ -43,7 +43,7 @@ export function startEnginePeer<Request, Reply, Record extends object>(
 
 export class LoglessEngine<Request, Reply, Record extends object> implements PeerEngine<
   CarriedMessage<Request, Reply>,
-  AskMessage<Request>,
+  RequestMessage<Request>,
   AnswerMessage<Reply>
 > {
   readonly beats = false
@@ -154,7 +154,7 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     }
   }
 
-  fromHolder(link: Link<Reply>, message: AskMessage<Request>): void {
+  fromHolder(link: Link<Reply>, message: RequestMessage<Request>): void {
     if (message.type === 'status') {
       this.#host.memos.answer(link, message, this.#status(message.election))
       this.#probeLinks()
@@ -281,13 +281,13 @@ export class LoglessEngine<Request, Reply, Record extends object> implements Pee
     const status = this.#host.status()
     const { length } = status.peers
     const needed = this.#core.quorumSize?.(length) ?? majoritySize(length)
-    const sound = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
+    const healthy = status.peers.filter(({ reachable, problem }) => reachable && problem === null)
     const now = this.#options.clock.monotonicMs()
     const elections = this.#core.elections(election, now)
     const own = this.#core.problem?.(now)
     return {
       ...withOwnProblem(status, own?.reason, own?.kind),
-      quorum: sound.length >= needed && this.#host.disk.problem === undefined,
+      quorum: healthy.length >= needed && this.#host.disk.problem === undefined,
       elections,
       ...(isCut(elections) && { hasMoreElections: true }),
     }

@@ -9,7 +9,7 @@ import type { Wire } from '../wire/wire.ts'
 import {
   carriedAtOnce,
   type AnswerMessage,
-  type AskMessage,
+  type RequestMessage,
   type CarriedMessage,
   type EngineName,
   type EngineMessages,
@@ -17,7 +17,7 @@ import {
 
 export interface EngineWire<Request, Reply> extends Wire<
   CarriedMessage<Request, Reply>,
-  AskMessage<Request>,
+  RequestMessage<Request>,
   AnswerMessage<Reply>
 > {
   readonly engine: EngineName
@@ -40,7 +40,7 @@ export function engineWire<Request, Reply, Record>(
     ),
     fromHolders: jsonCodec(
       'AskMessage',
-      union<AskMessage<Request>, 'type'>('type', {
+      union<RequestMessage<Request>, 'type'>('type', {
         ask: { session, to: nullable(id), requests, isNew: optional(flag) },
         status: { id: count, election: nullable(election), memo: optional(memoField) },
         ...handoverToPeer,

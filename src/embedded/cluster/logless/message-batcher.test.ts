@@ -5,12 +5,12 @@ import { MessageBatcher } from './message-batcher.ts'
 test('a turn about thousands of elections is sent in as few messages as possible', () => {
   const sent: { readonly to: string; readonly letters: readonly number[] }[] = []
   const bag = new MessageBatcher<number>((to, _, letters) => sent.push({ to, letters }))
-  const said = Array.from({ length: 10_000 }, (_, letter) => letter)
-  for (const letter of said) bag.put('b', '@a', letter)
+  const output = Array.from({ length: 10_000 }, (_, letter) => letter)
+  for (const letter of output) bag.put('b', '@a', letter)
   bag.put('c', '@a', 1)
   bag.empty()
   const toB = sent.filter(({ to }) => to === 'b').map(({ letters }) => letters)
-  expect(toB.flat()).toEqual(said)
-  expect(toB.length).toBe(Math.ceil(said.length / carriedAtOnce))
+  expect(toB.flat()).toEqual(output)
+  expect(toB.length).toBe(Math.ceil(output.length / carriedAtOnce))
   expect(sent.at(-1)).toEqual({ to: 'c', letters: [1] })
 })

@@ -4,12 +4,12 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Storage } from '../../../seams/storage.ts'
 import type { Transport } from '../../../seams/transport.ts'
 import type { Shape } from '../wire/shapes.ts'
-import type { FoundingOptions } from '../membership/membership-options.ts'
+import type { BootstrapOptions } from '../membership/membership-options.ts'
 import type { LogRecord } from '../wire/messages.ts'
 import type { PeerIdentity } from '../peer/peer-options.ts'
 import type {
   AnswerMessage,
-  AskMessage,
+  RequestMessage,
   CarriedMessage,
   Core,
   CoreStart,
@@ -19,7 +19,7 @@ import type {
 
 export type EngineTransport<Request, Reply> = Transport<
   CarriedMessage<Request, Reply>,
-  AskMessage<Request>,
+  RequestMessage<Request>,
   AnswerMessage<Reply>
 >
 
@@ -39,7 +39,7 @@ export interface EnginePeerOptions<Request, Reply, Record extends object> {
   readonly clock: Clock
   readonly storage: Storage<LogRecord>
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: FoundingOptions | undefined
+  readonly founding?: BootstrapOptions | undefined
   /** Called when the storage is open, because the handshake needs the recovered identity. */
   readonly transport: (identity: PeerIdentity) => EngineTransport<Request, Reply>
   report(failure: { readonly during: string; readonly error: unknown }): void

@@ -15,10 +15,15 @@ import { grantorSilenceMs } from '../../../lease/deadline.ts'
 import { longestClientLeaseMs } from '../../../lease/timing-rules.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
-import { credible, type Founding, type Leaderships, type ShownMembership } from '../wire/founding.ts'
+import {
+  credible,
+  type ClusterGeneration,
+  type Leaderships,
+  type AdvertisedMembership,
+} from '../wire/generation.ts'
 import { blankReason, type Rival } from '../wire/refusals.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
-import type { Seen, SeenPeers, Shown } from './seen-peers.ts'
+import type { Seen, SeenPeers, AdvertisedPeer } from './seen-peers.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
 /**
@@ -45,7 +50,7 @@ export class BlankMembership {
   readonly #since: number
   /** Members that have accepted this peer, and have recorded that on disk. */
   readonly #letInBy = new Map<PeerId, Seen>()
-  #proposal: Founding | null = null
+  #proposal: ClusterGeneration | null = null
   #known: Leaderships
   #isJoining = false
   /** The time since which enough peers have been ready to bootstrap a cluster. */
@@ -76,7 +81,7 @@ export class BlankMembership {
     }
   }
 
-  get shown(): ShownMembership {
+  get shown(): AdvertisedMembership {
     // The clock stays ahead of the tokens, because no cluster grants one each microsecond. The founder with the latest
     // clock decides.
     const micros = Math.floor(this.#options.clock.wallMs()) * MICROS
@@ -196,21 +201,21 @@ export class BlankMembership {
    * Handles another peer's handshake, and returns why the two cannot work together yet. `letsIn` means that the other
    * peer has accepted this one.
    */
-  met(peer: PeerId, shown: Shown, letsIn: boolean): string {
-    const seen = this.#seen.note(peer, shown, () => false)
+  met(peer: PeerId, advertised: AdvertisedPeer, letsIn: boolean): string {
+    const seen = this.#seen.note(peer, advertised, () => false)
     const { self, storageId, peers } = this.#options
-    const { founding, address = '' } = seen
-    if (seen.peers !== undefined || (founding !== null && !peers.includes(peer))) {
+    const { founding: generation, address = '' } = seen
+    if (seen.peers !== undefined || (generation !== null && !peers.includes(peer))) {
       this.#movedAt = seen.at
       this.#events.meet?.({ [peer]: address, ...seen.peers })
     }
     this.#learn(seen)
-    this.#isListRight ||= founding !== null
-    if (founding !== null && letsIn) this.#letInBy.set(peer, seen)
-    const letIn = [...this.#letInBy.values()].filter((by) => by.founding?.id === founding?.id)
+    this.#isListRight ||= generation !== null
+    if (generation !== null && letsIn) this.#letInBy.set(peer, seen)
+    const letIn = [...this.#letInBy.values()].filter((by) => by.founding?.id === generation?.id)
     // A peer with a proposal of its own accepts no other, because somebody may already have accepted it.
     const accepts = this.#proposal === null && this.readyInMs <= 0
-    const offered = founding ?? (accepts ? seen.proposal : null)
+    const offered = generation ?? (accepts ? seen.proposal : null)
     const isFounder = offered?.members[self] === storageId
     // Once the members have changed, the log says who votes.
     const isNew = this.#isLaterList || [this.#movedAt, this.#refusedAt].some((at) => this.#isRecent(at))
@@ -218,13 +223,13 @@ export class BlankMembership {
     if (offered !== null && isFounder && this.#untilOver(this.#known.longestLeaseMs) <= 0)
       this.#join(offered, false)
     else if (
-      founding !== null &&
+      generation !== null &&
       // A new peer does not vote before the log names it, so one member is enough to admit it, and there may be no more
       // than one.
       letIn.length >= (isNew ? 1 : peers.length - majoritySize(peers.length) + 1)
     )
       // One member that remembers an earlier data directory is enough, because the others may not know it.
-      this.#join(founding, isNew || letIn.some(({ replaces }) => replaces === true))
+      this.#join(generation, isNew || letIn.some(({ replaces }) => replaces === true))
     else this.found()
     return this.problem.reason
   }
@@ -237,17 +242,17 @@ export class BlankMembership {
   /** The reason why this peer does not answer. */
   get problem(): Problem {
     const blank = blankReason(this.#options.self)
-    const obstacle = this.#obstacle
-    if (obstacle === undefined && this.waitsForLongLease) {
+    const blocker = this.#blocker
+    if (blocker === undefined && this.waitsForLongLease) {
       const reason = `${blank} from its start for the longest lease (${this.#awaitedLeaseMs / 1000} s), because an earlier leader may still be valid`
       return { kind: 'blank-peer-awaits-lease', reason }
     }
     const voters = this.#isLaterList ? `the initial peers: ${this.#first.join(', ')}` : 'the peers'
-    return { kind: 'blank-peer', reason: `${blank} ${obstacle ?? `for a majority of ${voters}`}` }
+    return { kind: 'blank-peer', reason: `${blank} ${blocker ?? `for a majority of ${voters}`}` }
   }
 
   /** What this peer waits for, other than a majority and the end of earlier leases. */
-  get #obstacle(): string | undefined {
+  get #blocker(): string | undefined {
     const hasMoved = this.#isRecent(this.#movedAt)
     if (this.#seen.hasOldVersion)
       return `until the others admit it. A peer of version 0.1.0 can prevent that: upgrade it`
@@ -275,10 +280,10 @@ export class BlankMembership {
   }
 
   /** `replaces` means that an earlier data directory of this peer belonged to a member. */
-  #join(founding: Founding, replaces: boolean): void {
+  #join(generation: ClusterGeneration, replaces: boolean): void {
     if (this.#isJoining) return
     this.#isJoining = true
-    this.#events.join(founding, replaces)
+    this.#events.join(generation, replaces)
   }
 
   /** Proposes a founding if enough peers are ready, and this one has the lowest id among them. */
@@ -289,7 +294,7 @@ export class BlankMembership {
     const first = this.#first
     const blank = [[self, { ...this.shown, storageId }] as const, ...this.#seen.blank]
     const ready = blank.filter(([peer, { isReady }]) => isReady && first.includes(peer))
-    const members = Object.fromEntries(ready.map(([peer, shown]) => [peer, shown.storageId]))
+    const members = Object.fromEntries(ready.map(([peer, advertised]) => [peer, advertised.storageId]))
     const isEnough = ready.length >= majoritySize(first.length)
     this.#enoughSince = isEnough ? (this.#enoughSince ?? now) : undefined
     // Other peers may have accepted the proposal. It is kept as long as all its members are there.

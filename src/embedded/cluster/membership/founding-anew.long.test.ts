@@ -4,7 +4,7 @@ import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Random } from '../../../seams/random.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { seededRandom } from '../../../testing/seeded-random.ts'
-import type { Founding } from '../wire/founding.ts'
+import type { ClusterGeneration } from '../wire/generation.ts'
 import { Membership } from './membership.ts'
 
 const first = ['a', 'b', 'c']
@@ -51,15 +51,15 @@ class Walk {
       return
     }
     const members = Object.fromEntries(all.map((id) => [id, `${id} 0`]))
-    const founding = { id: 'old', tokenFloor: 1, members }
-    for (const id of all) this.#start(id, founding)
+    const generation = { id: 'old', tokenFloor: 1, members }
+    for (const id of all) this.#start(id, generation)
     const voters = all.filter((id) => first.includes(id) || this.#random.next() < 0.7)
     this.#clusters.set('old', new Map(voters.map((id) => [id, `${id} 0`])))
     for (const peer of this.#peers.values()) peer.voters = voters
   }
 
-  #start(self: string, founding: Founding | null): void {
-    const storageId = founding?.members[self] ?? `${self} ${this.#random.id()}`
+  #start(self: string, generation: ClusterGeneration | null): void {
+    const storageId = generation?.members[self] ?? `${self} ${this.#random.id()}`
     const counted = (peer: string): string | undefined =>
       this.#clusters.get(membership.founding?.id ?? '')?.get(peer)
     const hasChanged = (): boolean => peer.voters.length !== first.length
@@ -72,7 +72,7 @@ class Walk {
         peers,
         firstPeers: first,
         storageId,
-        founding,
+        founding: generation,
         left: null,
         leaseMs: LEASE_MS,
         bounds: { maxClockDrift: 0.001, tickMs: 1 },
@@ -142,15 +142,18 @@ class Walk {
     const known = [...(this.#lists.get(to) ?? []), ...answering.voters]
     const tellsBlank = answering.membership.founding === null && dialling.membership.founding !== null
     if (!known.includes(from) && !tellsBlank) return dialling.membership.blank.refused()
-    const shownBy = ({ storageId, membership: { shown } }: Peer) => ({ storageId, membership: shown })
+    const shownBy = ({ storageId, membership: { shown: advertised } }: Peer) => ({
+      storageId,
+      membership: advertised,
+    })
     const how = (by: Peer, other: string, letsIn: boolean) =>
       ({ known: this.#known.get(`${by.storageId} ${other}`), isLive: false, letsIn }) as const
-    const shown = shownBy(dialling)
-    const isBlank = shown.membership.founding === null
-    const replaces = answering.membership.letsReplace(from, shown, how(answering, from, false))
+    const advertised = shownBy(dialling)
+    const isBlank = advertised.membership.founding === null
+    const replaces = answering.membership.letsReplace(from, advertised, how(answering, from, false))
     if (!replaces) {
       if (isBlank && !answering.membership.isVoter) return
-      if (answering.membership.met(from, shown, how(answering, from, false)) !== undefined) return
+      if (answering.membership.met(from, advertised, how(answering, from, false)) !== undefined) return
       this.#known.set(`${answering.storageId} ${from}`, dialling.storageId)
     }
     const { storageId, membership } = shownBy(answering)
@@ -211,7 +214,7 @@ it.each([
   ['that were three, with the new list', true],
   ['that have lost all folders, some with the old list', false],
 ])('five peers %s, never bootstrap two clusters that can elect, and one can in the end', (_, isListSame) => {
-  const founded = new Set<string>()
+  const bootstrapped = new Set<string>()
   for (let seed = 1; seed <= 100; seed += 1) {
     const walk = new Walk(seed, isListSame)
     for (let step = 0; step < 300; step += 1) {
@@ -220,7 +223,7 @@ it.each([
     }
     for (let round = 0; round < 400 && walk.clusters.length === 0; round += 1) walk.calm()
     expect(walk.clusters, `walk ${seed}`).toHaveLength(1)
-    for (const cluster of walk.clusters) founded.add(cluster)
+    for (const cluster of walk.clusters) bootstrapped.add(cluster)
   }
-  expect(founded.size).toBeGreaterThan(20)
+  expect(bootstrapped.size).toBeGreaterThan(20)
 })

@@ -3,9 +3,9 @@ import type { ClockBounds } from '../../../lease/deadline.ts'
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../../seams/clock.ts'
 import type { Random } from '../../../seams/random.ts'
-import type { Founding, Leaderships, LeftCluster, ShownMembership } from '../wire/founding.ts'
+import type { ClusterGeneration, Leaderships, LeftCluster, AdvertisedMembership } from '../wire/generation.ts'
 
-export interface FoundingOptions {
+export interface BootstrapOptions {
   /** The default lease for sessions. */
   readonly leaseMs: number
   readonly bounds: ClockBounds
@@ -18,7 +18,7 @@ export interface FoundingOptions {
   readonly firstPeers?: readonly PeerId[] | undefined
 }
 
-export interface MembershipOptions extends FoundingOptions {
+export interface MembershipOptions extends BootstrapOptions {
   readonly self: PeerId
   /** Where this peer listens. */
   readonly address?: string | undefined
@@ -26,7 +26,7 @@ export interface MembershipOptions extends FoundingOptions {
   readonly peers: readonly PeerId[]
   readonly storageId: string
   /** Null if the peer has no data. */
-  readonly founding: Founding | null
+  readonly founding: ClusterGeneration | null
   /** The leaderships of the cluster that this process has just left. */
   readonly left: LeftCluster | null
   readonly clock: Clock
@@ -34,7 +34,7 @@ export interface MembershipOptions extends FoundingOptions {
 
 export interface MembershipEvents {
   /** Write the founding to the disk, and then call `joined`. */
-  join(founding: Founding, replaces: boolean): void
+  join(generation: ClusterGeneration, replaces: boolean): void
   /** Show the changed handshake to the other peers at once. */
   show(): void
   /** Forget everything, and begin as a peer without data. */
@@ -49,7 +49,7 @@ export interface MembershipEvents {
   /** The addresses of the current peers, if the members have changed. */
   movedPeers?(): Readonly<Record<PeerId, string>> | undefined
   /** The entry of the log that last changed the members. */
-  changedAt?(): ShownMembership['changedAt']
+  changedAt?(): AdvertisedMembership['changedAt']
   /** Adds peers that are missing from this process's list. */
   meet?(peers: Readonly<Record<PeerId, string>>): void
   /** Whether an operator has removed this peer from the cluster. */

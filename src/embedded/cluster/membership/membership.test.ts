@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { Configuration } from '../../protocols/quorum/types.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { seededRandom } from '../../../testing/seeded-random.ts'
-import { highestStart, originalFounding, shownByOldVersion } from '../wire/founding.ts'
+import { highestStart, originalGeneration, advertisedByOldVersion } from '../wire/generation.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
 import { Membership } from './membership.ts'
 
@@ -49,7 +49,7 @@ class List {
         peers,
       },
       {
-        join: (founding) => peer.joined(founding),
+        join: (generation) => peer.joined(generation),
         show: () => undefined,
         meet: (others) => {
           if (options.peers !== undefined)
@@ -84,17 +84,17 @@ class List {
   }
 
   shownBy(who: string): Parameters<Membership['met']>[1] {
-    const { shown } = this.peers.get(who) as Membership
-    return { storageId: this.storages.get(who) as string, membership: shown }
+    const { shown: advertised } = this.peers.get(who) as Membership
+    return { storageId: this.storages.get(who) as string, membership: advertised }
   }
 
   #shows(who: string, to: string, letsIn: boolean): boolean {
-    const shown = this.shownBy(who)
+    const advertised = this.shownBy(who)
     const key = `${this.storages.get(to)} knows ${who}`
     const how = { known: this.#known.get(key), isLive: false, letsIn }
-    const objection = this.peers.get(to)?.met(who, shown, how)
-    if (objection === undefined) this.#known.set(key, shown.storageId)
-    return objection === undefined
+    const rejection = this.peers.get(to)?.met(who, advertised, how)
+    if (rejection === undefined) this.#known.set(key, advertised.storageId)
+    return rejection === undefined
   }
 }
 
@@ -248,13 +248,16 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     const late = ['b', 'c'].map((id) => [id, list.shownBy(id)] as const)
     list.meet('b', 'c')
-    const [founded] = list.foundingsOf('b')
-    expect(founded).toBeTypeOf('string')
-    for (const [id, shown] of late)
-      list.peers.get('a')?.met(id, shown, { known: undefined, isLive: false, letsIn: false })
+    const [bootstrapped] = list.foundingsOf('b')
+    expect(bootstrapped).toBeTypeOf('string')
+    for (const [id, advertised] of late)
+      list.peers.get('a')?.met(id, advertised, { known: undefined, isLive: false, letsIn: false })
     expect(list.peers.get('a')?.shown.proposal).not.toBeNull()
     list.meet('a', 'b', 'c')
-    expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([[founded, founded, founded], []])
+    expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([
+      [bootstrapped, bootstrapped, bootstrapped],
+      [],
+    ])
   })
 
   it('only one of two proposals is accepted, and the peer that made the other one joins it', () => {
@@ -303,9 +306,9 @@ describe('Membership', () => {
 
   it('does not count a replaced directory before it gives up missing peers', () => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: {} }
-    const a = list.start('a', { founding }, { isOutdated: (peer) => peer === 'b' })
-    list.start('b', { founding })
+    const generation = { id: 'first', tokenFloor: 1, members: {} }
+    const a = list.start('a', { founding: generation }, { isOutdated: (peer) => peer === 'b' })
+    list.start('b', { founding: generation })
     list.connected.add('b')
     list.meet('a', 'b')
     a.recover()
@@ -314,9 +317,11 @@ describe('Membership', () => {
 
   it('counts the voters, and not the list, before it gives up missing peers', () => {
     const list = new List('a', 'b', 'c', 'd', 'e')
-    const founding = { id: 'first', tokenFloor: 1, members: {} }
+    const generation = { id: 'first', tokenFloor: 1, members: {} }
     list.connected.add('b')
-    list.start('a', { founding }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) }).recover()
+    list
+      .start('a', { founding: generation }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) })
+      .recover()
     expect(list.startedOver).toEqual([])
   })
 
@@ -336,8 +341,8 @@ describe('Membership', () => {
 
   it('counts a peer again whose own directory is back after a start with an empty one', () => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    const a = list.start('a', { founding }, { replaces: () => true })
+    const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    const a = list.start('a', { founding: generation }, { replaces: () => true })
     list.start('b')
     list.start('c')
     const how = { known: undefined, isLive: false, letsIn: false }
@@ -352,11 +357,11 @@ describe('Membership', () => {
     ['an earlier voter has lost its folder', ['a', 'c'], false],
   ])('while b becomes a voter, %s', (_, outgoing, goesOn) => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0' } }
+    const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0' } }
     let configuration: Configuration = { voters: outgoing }
     const a = list.start(
       'a',
-      { founding },
+      { founding: generation },
       {
         replaces: () => true,
         remembersVoters: () => false,
@@ -374,8 +379,8 @@ describe('Membership', () => {
 
   it('a peer that has left admits nobody, and keeps its log when it meets peers without data', () => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    const a = list.start('a', { founding }, { replaces: () => true, hasLeft: () => true })
+    const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    const a = list.start('a', { founding: generation }, { replaces: () => true, hasLeft: () => true })
     list.start('b')
     list.start('c')
     expect(a.letsReplace('b', list.shownBy('b'), { known: undefined, isLive: false })).toBe(false)
@@ -389,8 +394,12 @@ describe('Membership', () => {
 
   it('a peer without data says that it waits for a removed peer, and can be recovered once that has stopped', () => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    list.start('a', { founding }, { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) })
+    const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
+    list.start(
+      'a',
+      { founding: generation },
+      { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) },
+    )
     const b = list.start('b')
     list.dial('a', 'b')
     expect([b.isShutOut, b.problem.reason]).toEqual([
@@ -409,10 +418,10 @@ describe('Membership', () => {
   })
 
   it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
-    const founding = { id: 'first', tokenFloor: 1, members: {} }
-    const a = new List('a').start('a', { founding }, { changedAt: () => ({ term: 2, index: 9 }) })
-    const isBehind = (term: number, index: number, id = founding.id): boolean =>
-      a.isBehind({ ...a.shown, founding: { ...founding, id }, changedAt: { term, index } })
+    const generation = { id: 'first', tokenFloor: 1, members: {} }
+    const a = new List('a').start('a', { founding: generation }, { changedAt: () => ({ term: 2, index: 9 }) })
+    const isBehind = (term: number, index: number, id = generation.id): boolean =>
+      a.isBehind({ ...a.shown, founding: { ...generation, id }, changedAt: { term, index } })
     expect([isBehind(2, 10), isBehind(3, 8)]).toEqual([true, true])
     expect([isBehind(2, 9), isBehind(1, 20), isBehind(3, 20, 'other'), a.isBehind(a.shown)]).not.toContain(
       true,
@@ -481,7 +490,7 @@ describe('Membership', () => {
         hasVote: (peer) => votesAgain.has(peer),
       },
     )
-    const membership = { ...shownByOldVersion, founding: null }
+    const membership = { ...advertisedByOldVersion, founding: null }
     const letsIn = (peer: string, storageId: string, isLive = false): boolean =>
       member.letsReplace(peer, { storageId, membership }, { known: `${peer}1`, isLive })
     expect(letsIn('c', 'c1')).toBe(false)
@@ -517,14 +526,17 @@ describe('Membership', () => {
         startOver: (reason) => startedOver.push(reason),
       },
     )
-    const shown = { storageId: 'c2', membership: { ...shownByOldVersion, founding: null, isReady: true } }
+    const advertised = {
+      storageId: 'c2',
+      membership: { ...advertisedByOldVersion, founding: null, isReady: true },
+    }
     const how = { known: 'c1', isLive: false }
     for (let second = 0; second < 10; second++) {
-      expect(member.letsReplace('c', shown, how)).toBe(true)
+      expect(member.letsReplace('c', advertised, how)).toBe(true)
       clock.advance(1000)
     }
-    expect(member.letsReplace('c', shown, how)).toBe(false)
-    member.met('c', shown, { ...how, letsIn: false })
+    expect(member.letsReplace('c', advertised, how)).toBe(false)
+    member.met('c', advertised, { ...how, letsIn: false })
     expect(startedOver.length).toBeGreaterThan(0)
   })
 
@@ -559,7 +571,7 @@ describe('Membership', () => {
   it.each([
     ['founders', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }],
     ['added peers', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0' } }],
-    ['a version without foundings', originalFounding],
+    ['a version without foundings', originalGeneration],
   ])(
     'old data directories of %s reinitialize after a later bootstrap, even if they are a majority',
     (_, earlier) => {
@@ -584,10 +596,10 @@ describe('Membership', () => {
     'without a leader, and with the replaced data directories of %j back, these reinitialize: %j',
     (outdated, startedOver) => {
       const list = new List('a', 'b', 'c')
-      const founding = { id: 'first', tokenFloor: 1, members: {} }
-      const a = list.start('a', { founding }, { isOutdated: (peer) => outdated.includes(peer) })
+      const generation = { id: 'first', tokenFloor: 1, members: {} }
+      const a = list.start('a', { founding: generation }, { isOutdated: (peer) => outdated.includes(peer) })
       for (const id of ['b', 'c']) {
-        list.start(id, { founding })
+        list.start(id, { founding: generation })
         list.connected.add(id)
       }
       list.meet('a', 'b', 'c')
@@ -603,8 +615,8 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
     for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })
-    const founding = { id: 'second', tokenFloor: 9, members: { a: 'a 0', c: 'c 0' } }
-    list.start('c', { founding, storageId: 'c 0' })
+    const generation = { id: 'second', tokenFloor: 9, members: { a: 'a 0', c: 'c 0' } }
+    list.start('c', { founding: generation, storageId: 'c 0' })
     list.meet('a', 'b', 'c')
     expect(new Set(list.startedOver)).toEqual(new Set(['c']))
   })
@@ -621,7 +633,7 @@ describe('Membership', () => {
     expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
     expect(list.peers.get('a')?.blank.problem.reason).toContain('version 0.1.0 can prevent that: upgrade it')
     // The old peer has admitted both, and so has another member.
-    list.start('b', { founding: originalFounding })
+    list.start('b', { founding: originalGeneration })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
     list.dial('a', 'b')
     expect(list.foundingsOf('a')).toEqual([''])
@@ -637,15 +649,15 @@ describe('Membership', () => {
 
   it('a majority of the original peers does not bootstrap while the cluster continues without them', () => {
     const list = new List('a', 'b', 'c')
-    const founding = { id: 'f', tokenFloor: 0, members: {} }
+    const generation = { id: 'f', tokenFloor: 0, members: {} }
     for (const id of ['a', 'b']) list.start(id)
-    list.start('c', { founding })
-    const shown = list.shownBy('c')
-    const moved = { ...shown.membership!, peers: { c: 'c', d: 'd', e: 'e' } }
+    list.start('c', { founding: generation })
+    const advertised = list.shownBy('c')
+    const moved = { ...advertised.membership!, peers: { c: 'c', d: 'd', e: 'e' } }
     const seeMember = (id: string): void =>
       void list.peers
         .get(id)
-        ?.met('c', { ...shown, membership: moved }, { known: undefined, isLive: false, letsIn: false })
+        ?.met('c', { ...advertised, membership: moved }, { known: undefined, isLive: false, letsIn: false })
     for (const id of ['a', 'b']) seeMember(id)
     list.clock.advance(10 * aLease)
     list.meet('a', 'b')

@@ -20,13 +20,13 @@ import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/m
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import { isNewer } from '../../protocols/raft/members.ts'
 import { BlankMembership } from './blank-membership.ts'
-import { supersedes, type Founding, type ShownMembership } from '../wire/founding.ts'
+import { supersedes, type ClusterGeneration, type AdvertisedMembership } from '../wire/generation.ts'
 import type { MembershipEvents, MembershipOptions } from './membership-options.ts'
-import { SeenPeers, type Seen, type Shown } from './seen-peers.ts'
-import { startOverReason } from './start-over-reason.ts'
+import { SeenPeers, type Seen, type AdvertisedPeer } from './seen-peers.ts'
+import { reinitializeReason } from './reinitialize-reason.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
-const START_OVER_PAUSE_MS = 60_000
+const REINITIALIZE_PAUSE_MS = 60_000
 /** A member reinitializes after this long without a majority, while in contact with a peer that cannot join it. */
 const STUCK_MS = 10_000
 /** `mandate recover` repeats its request, so it is ignored for this long by a peer that has just bootstrapped. */
@@ -45,23 +45,23 @@ export class Membership {
    * back.
    */
   readonly #lost = new Map<PeerId, string | undefined>()
-  #founding: Founding | null
+  #generation: ClusterGeneration | null
   /** When an operator last declared the others lost while this peer had no data. */
   #recoveredAt = -Infinity
 
   constructor(options: MembershipOptions, events: MembershipEvents) {
-    const { clock, founding } = options
+    const { clock, founding: generation } = options
     this.#options = options
     this.#events = events
     this.#since = clock.monotonicMs()
     this.#seen = new SeenPeers(clock, (peer) => events.isConnected(peer))
-    this.#founding = founding
+    this.#generation = generation
     this.blank = new BlankMembership(options, events, this.#seen)
   }
 
   /** Null if this peer has no data. */
-  get founding(): Founding | null {
-    return this.#founding
+  get founding(): ClusterGeneration | null {
+    return this.#generation
   }
 
   /** Whether every other voter has been seen, and all of them run a version with foundings. */
@@ -90,26 +90,26 @@ export class Membership {
 
   /** True for a peer without data that can only join a cluster, and for one that was removed. */
   get isShutOut(): boolean {
-    return this.#founding === null ? this.blank.isShutOut : this.#events.isRemoved?.() === true
+    return this.#generation === null ? this.blank.isShutOut : this.#events.isRemoved?.() === true
   }
 
   /** The reason why this peer does not answer. */
   get problem(): Problem {
-    if (this.#founding === null) return this.blank.problem
+    if (this.#generation === null) return this.blank.problem
     return {
       kind: 'removed-peer',
       reason: `peer '${this.#options.self}' was removed from the cluster: stop it`,
     }
   }
 
-  get shown(): ShownMembership {
-    const founding = this.#founding
-    if (founding === null) return this.blank.shown
+  get shown(): AdvertisedMembership {
+    const generation = this.#generation
+    if (generation === null) return this.blank.shown
     const peers = this.#events.movedPeers?.()
     const leaderships = this.#events.leaderships()
     const { address } = this.#options
     const moved = peers && { peers, changedAt: this.#events.changedAt?.() }
-    return { founding, isReady: false, proposal: null, address, ...leaderships, ...moved }
+    return { founding: generation, isReady: false, proposal: null, address, ...leaderships, ...moved }
   }
 
   get hasMovedPeers(): boolean {
@@ -120,14 +120,14 @@ export class Membership {
    * True if the other peer is a member by a change that the log of this one lacks. It may be the Raft leader, and then only it can
    * send that change. A removed peer knows no later change than the members that removed it.
    */
-  isBehind({ founding, changedAt }: ShownMembership): boolean {
+  isBehind({ founding: generation, changedAt }: AdvertisedMembership): boolean {
     const own = this.#events.changedAt?.()
-    if (changedAt === undefined || own === undefined || founding?.id !== this.#founding?.id) return false
+    if (changedAt === undefined || own === undefined || generation?.id !== this.#generation?.id) return false
     return isNewer(changedAt, own)
   }
 
-  joined(founding: Founding): void {
-    this.#founding = founding
+  joined(generation: ClusterGeneration): void {
+    this.#generation = generation
   }
 
   /**
@@ -137,12 +137,12 @@ export class Membership {
    */
   met(
     peer: PeerId,
-    shown: Shown,
+    advertised: AdvertisedPeer,
     how: { readonly known: string | undefined; readonly isLive: boolean; readonly letsIn: boolean },
   ): string | undefined {
     const { known, isLive, letsIn } = how
-    if (this.#founding === null) return this.blank.met(peer, shown, letsIn)
-    const seen = this.#note(peer, shown)
+    if (this.#generation === null) return this.blank.met(peer, advertised, letsIn)
+    const seen = this.#record(peer, advertised)
     // Two processes with one id are refused, but they do not prove that a directory was lost.
     return isLive && known !== seen.storageId ? undefined : this.#metAsMember(peer, seen, known)
   }
@@ -153,19 +153,19 @@ export class Membership {
    */
   letsReplace(
     peer: PeerId,
-    shown: Shown,
+    advertised: AdvertisedPeer,
     { known, isLive }: { readonly known: string | undefined; readonly isLive: boolean },
   ): boolean {
-    const before = known ?? this.#founding?.members[peer]
-    const isBlank = shown.membership?.founding === null
-    if (this.#founding === null || !isBlank || isLive || before === shown.storageId) return false
-    if (this.#events.hasLeft?.() === true || this.#isStuck(this.#note(peer, shown))) return false
+    const before = known ?? this.#generation?.members[peer]
+    const isBlank = advertised.membership?.founding === null
+    if (this.#generation === null || !isBlank || isLive || before === advertised.storageId) return false
+    if (this.#events.hasLeft?.() === true || this.#isStuck(this.#record(peer, advertised))) return false
     const replaces = this.#events.replaces?.(before !== undefined) === true
-    if (replaces || before !== undefined) this.#noteLost(peer, before)
+    if (replaces || before !== undefined) this.#recordLost(peer, before)
     return replaces && this.#hasMajority
   }
 
-  #noteLost(peer: PeerId, storageId: string | undefined): void {
+  #recordLost(peer: PeerId, storageId: string | undefined): void {
     if (!this.#lost.has(peer)) this.#lost.set(peer, storageId)
   }
 
@@ -190,7 +190,7 @@ export class Membership {
   /** Called when an operator declares that the missing peers will never return. Does nothing if a majority remains. */
   recover(): void {
     const { self, clock } = this.#options
-    if (this.#founding === null) {
+    if (this.#generation === null) {
       this.#recoveredAt = clock.monotonicMs()
       return this.blank.giveUpOthers()
     }
@@ -216,7 +216,7 @@ export class Membership {
         now - (this.#seen.get(peer)?.at ?? now) >= STUCK_MS,
     )
     if (!hasMajorityWithout(outdated, this.#configuration))
-      this.#startOver(`${outdated.join(' and ')} came back with directories that were replaced`)
+      this.#reinitialize(`${outdated.join(' and ')} came back with directories that were replaced`)
   }
 
   /** Whether the log names a different data directory for the peer than its handshake did. */
@@ -225,23 +225,23 @@ export class Membership {
     return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true
   }
 
-  isNews(peer: PeerId, shown: Shown): boolean {
-    return this.#seen.isNews(peer, shown)
+  isNews(peer: PeerId, advertised: AdvertisedPeer): boolean {
+    return this.#seen.isNews(peer, advertised)
   }
 
-  #note(peer: PeerId, shown: Shown): Seen {
-    const seen = this.#seen.note(peer, shown, (said) => this.#keepsWaiting(said))
+  #record(peer: PeerId, advertised: AdvertisedPeer): Seen {
+    const seen = this.#seen.note(peer, advertised, (reason) => this.#keepsWaiting(reason))
     if (seen.address !== undefined) this.#events.meet?.({ [peer]: seen.address })
     return seen
   }
 
   #metAsMember(peer: PeerId, seen: Seen, remembered: string | undefined): string | undefined {
-    const mine = this.#founding as Founding
-    if (this.#isStuck(seen)) this.#startOver('too few members are left to admit another peer')
+    const mine = this.#generation as ClusterGeneration
+    if (this.#isStuck(seen)) this.#reinitialize('too few members are left to admit another peer')
     if (supersedes(seen.founding, mine)) {
       const reason = `peer '${this.#options.self}' ${EARLIER_FOLDER}`
       // This applies even to a peer that has left, because it may be a voter of the later cluster.
-      this.#startOver(reason, this.#isNamedVoter)
+      this.#reinitialize(reason, this.#isNamedVoter)
       return reason
     }
     // This peer keeps its founding until the other one has seen it.
@@ -252,18 +252,18 @@ export class Membership {
     if (seen.founding?.id === mine.id || (seen.founding === null && (isKnown || neverVoted))) {
       const isBack = this.#lost.get(peer) === seen.storageId
       if (isBack || (isKnown && this.#events.replaces?.(true) !== true)) this.#lost.delete(peer)
-      if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#noteLost(peer, undefined)
+      if (this.#events.isOutdated?.(peer, seen.storageId) === true) this.#recordLost(peer, undefined)
       // An unknown data directory is refused later, when its starts are checked.
       return undefined
     }
-    this.#noteLost(peer, known)
+    this.#recordLost(peer, known)
     this.#considerLost(peer, seen.founding === null)
     if (seen.isOldVersion) return `peer '${peer}' runs a version that cannot join this cluster: upgrade it`
     const next =
       seen.founding === null
         ? 'To admit it, all peers reinitialize within a minute, which ends every leadership for a moment'
         : 'Peers whose bootstrap has no majority reinitialize'
-    return `${startOverReason(`peer '${peer}'`, seen.founding === null)}. ${next}`
+    return `${reinitializeReason(`peer '${peer}'`, seen.founding === null)}. ${next}`
   }
 
   #isStuck({ at, waitsSince }: Seen): boolean {
@@ -271,9 +271,9 @@ export class Membership {
   }
 
   /** Without a majority, members accept no peer, and cannot learn whether another founding has a majority. */
-  #keepsWaiting({ founding, isReady }: ShownMembership): boolean {
-    const mine = this.#founding
-    if (mine === null || (founding === null ? !isReady : founding.id === mine.id)) return false
+  #keepsWaiting({ founding: generation, isReady }: AdvertisedMembership): boolean {
+    const mine = this.#generation
+    if (mine === null || (generation === null ? !isReady : generation.id === mine.id)) return false
     const { self } = this.#options
     const missing = this.#voters.filter(
       (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#lost.has(peer)),
@@ -282,12 +282,12 @@ export class Membership {
   }
 
   #considerLost(peer: PeerId, isBlank: boolean): void {
-    if (!this.#hasMajority) this.#startOver(startOverReason('most peers', isBlank))
-    else if (isBlank && this.#options.clock.monotonicMs() - this.#since >= START_OVER_PAUSE_MS)
-      this.#startOver(startOverReason(`peer '${peer}'`, isBlank))
+    if (!this.#hasMajority) this.#reinitialize(reinitializeReason('most peers', isBlank))
+    else if (isBlank && this.#options.clock.monotonicMs() - this.#since >= REINITIALIZE_PAUSE_MS)
+      this.#reinitialize(reinitializeReason(`peer '${peer}'`, isBlank))
   }
 
-  #startOver(reason: string, isVoter = this.isVoter): void {
+  #reinitialize(reason: string, isVoter = this.isVoter): void {
     if (isVoter && !this.#seen.hasOldVersion) this.#events.startOver(reason)
   }
 }

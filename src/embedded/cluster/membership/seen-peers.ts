@@ -1,15 +1,15 @@
 /** Remembers what the other peers' handshakes have said about their clusters. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Clock } from '../../../seams/clock.ts'
-import { credible, shownByOldVersion, type ShownMembership } from '../wire/founding.ts'
+import { credible, advertisedByOldVersion, type AdvertisedMembership } from '../wire/generation.ts'
 
-export interface Shown {
+export interface AdvertisedPeer {
   readonly storageId: string
   /** Absent if the peer runs a version without foundings. */
-  readonly membership?: ShownMembership
+  readonly membership?: AdvertisedMembership
 }
 
-export interface Seen extends ShownMembership {
+export interface Seen extends AdvertisedMembership {
   readonly storageId: string
   readonly isOldVersion: boolean
   readonly at: number
@@ -31,13 +31,17 @@ export class SeenPeers {
   }
 
   /** `waits` says whether the other peer cannot take part because this member has no majority. */
-  note(peer: PeerId, { storageId, membership }: Shown, waits: (shown: ShownMembership) => boolean): Seen {
+  note(
+    peer: PeerId,
+    { storageId, membership }: AdvertisedPeer,
+    waits: (advertised: AdvertisedMembership) => boolean,
+  ): Seen {
     const at = this.#clock.monotonicMs()
     const before = this.#all.get(peer)
-    const shown = credible(membership ?? shownByOldVersion)
+    const advertised = credible(membership ?? advertisedByOldVersion)
     const goesOn = before?.storageId === storageId && at - before.at < RECENT_MS
-    const waitsSince = waits(shown) ? ((goesOn ? before.waitsSince : undefined) ?? at) : undefined
-    const seen = { ...shown, storageId, isOldVersion: membership === undefined, at, waitsSince }
+    const waitsSince = waits(advertised) ? ((goesOn ? before.waitsSince : undefined) ?? at) : undefined
+    const seen = { ...advertised, storageId, isOldVersion: membership === undefined, at, waitsSince }
     this.#all.set(peer, seen)
     return seen
   }
@@ -53,12 +57,12 @@ export class SeenPeers {
 
   /** The peers that have no data. */
   get blank(): readonly (readonly [PeerId, Seen])[] {
-    return this.recent.filter(([, { founding }]) => founding === null)
+    return this.recent.filter(([, { founding: generation }]) => generation === null)
   }
 
   /** True while a peer with data runs. */
   get hasMember(): boolean {
-    return this.recent.some(([, { founding }]) => founding !== null)
+    return this.recent.some(([, { founding: generation }]) => generation !== null)
   }
 
   /** True if a peer ran a version without foundings when it last connected. */
@@ -75,7 +79,7 @@ export class SeenPeers {
   }
 
   /** True if the peer shows something new. */
-  isNews(peer: PeerId, { storageId, membership }: Shown): boolean {
+  isNews(peer: PeerId, { storageId, membership }: AdvertisedPeer): boolean {
     const seen = this.#all.get(peer)
     return (
       seen?.storageId !== storageId ||

@@ -28,6 +28,7 @@ function leasesIn(message: unknown): readonly number[] {
     readonly isNew?: boolean
     readonly requests?: readonly { readonly leaseMs?: number }[]
   }
-  const said = reattach === true && request !== undefined ? [request] : isNew === true ? [] : (requests ?? [])
-  return said.flatMap(({ leaseMs }) => leaseMs ?? [])
+  const pending =
+    reattach === true && request !== undefined ? [request] : isNew === true ? [] : (requests ?? [])
+  return pending.flatMap(({ leaseMs }) => leaseMs ?? [])
 }

@@ -7,31 +7,36 @@ function setUp() {
   const written: (() => void)[] = []
   const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
   const clock = manualClock()
-  const told: string[] = []
+  const reported: string[] = []
   const events = {
     wrote: () => undefined,
-    late: (problem: string) => void told.push(problem),
+    late: (problem: string) => void reported.push(problem),
     failed: () => undefined,
   }
-  return { written, clock, told, queue: new DiskQueue<string>(storage, clock, (task) => task(), events) }
+  return {
+    written,
+    clock,
+    told: reported,
+    queue: new DiskQueue<string>(storage, clock, (task) => task(), events),
+  }
 }
 
 it('sends a message whose record is durable, even behind one that waits for a later record', () => {
-  const { written, told, queue } = setUp()
+  const { written, told: reported, queue } = setUp()
   for (const sequence of [1, 2]) {
     queue.write('engine', sequence, [`record ${sequence}`])
     queue.flush()
   }
-  queue.gate('engine', 2, () => told.push('waits for the second'))
-  queue.gate('engine', 1, () => told.push('waits for the first'))
+  queue.gate('engine', 2, () => reported.push('waits for the second'))
+  queue.gate('engine', 1, () => reported.push('waits for the first'))
   written[0]?.()
-  expect(told).toEqual(['waits for the first'])
+  expect(reported).toEqual(['waits for the first'])
   written[1]?.()
-  expect(told).toEqual(['waits for the first', 'waits for the second'])
+  expect(reported).toEqual(['waits for the first', 'waits for the second'])
 })
 
 it('reports a write that hangs once, but not at the first check after a stall', () => {
-  const { written, clock, told, queue } = setUp()
+  const { written, clock, told: reported, queue } = setUp()
   const problemAfter = (ms: number): string | undefined => {
     clock.advance(ms)
     queue.flush()
@@ -44,11 +49,11 @@ it('reports a write that hangs once, but not at the first check after a stall', 
   expect(problemAfter(1000)).toContain('has hung for 5 s')
   written[0]?.()
   expect(problemAfter(0)).toBeUndefined()
-  expect(told).toHaveLength(1)
+  expect(reported).toHaveLength(1)
 })
 
 it('reports three slow writes in a row once, and not the writes that one stall delays', () => {
-  const { written, clock, told, queue } = setUp()
+  const { written, clock, told: reported, queue } = setUp()
   const writeSlowly = (writes: number): void => {
     for (let count = 0; count < writes; count++) {
       queue.note('record')
@@ -58,7 +63,7 @@ it('reports three slow writes in a row once, and not the writes that one stall d
     for (const done of written.splice(0)) done()
   }
   writeSlowly(5)
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   for (let count = 0; count < 5; count++) writeSlowly(1)
-  expect(told).toEqual([expect.stringContaining('a slower timing')])
+  expect(reported).toEqual([expect.stringContaining('a slower timing')])
 })

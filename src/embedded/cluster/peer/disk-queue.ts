@@ -6,9 +6,9 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Storage } from '../../../seams/storage.ts'
 
 /** The core that a record belongs to. */
-type Room = (typeof allRooms)[number]
+type CoreName = (typeof coreNames)[number]
 
-const allRooms = ['raft', 'support', 'engine'] as const
+const coreNames = ['raft', 'support', 'engine'] as const
 
 export const LATE_MS = 4000
 /** The extra wait before a hang is reported, because after a stall of this process the result may merely be unread. */
@@ -31,7 +31,7 @@ interface Write {
   readonly done: (() => void) | undefined
 }
 
-interface RoomState {
+interface CoreState {
   /** The number of the newest durable record. */
   durable: number
   /** The newest records that wait for the next write. */
@@ -53,7 +53,7 @@ export class DiskQueue<Record> {
   readonly #events: DiskQueueEvents
   /** Runs a task inside a turn of the peer. */
   readonly #enqueue: (task: () => void) => void
-  readonly #rooms: { readonly [room in Room]: RoomState } = {
+  readonly #cores: { readonly [core in CoreName]: CoreState } = {
     raft: { durable: 0, pending: null, gates: [] },
     support: { durable: 0, pending: null, gates: [] },
     engine: { durable: 0, pending: null, gates: [] },
@@ -91,9 +91,9 @@ export class DiskQueue<Record> {
    * Calls `done` when the records are durable, and the messages that wait for them were sent. If this core writes again
    * in the same turn, only the last `done` is called.
    */
-  write(room: Room, sequence: number, records: readonly Record[], done?: () => void): void {
+  write(core: CoreName, sequence: number, records: readonly Record[], done?: () => void): void {
     for (const record of records) this.#batch.push(record)
-    this.#rooms[room].pending = { sequence, done }
+    this.#cores[core].pending = { sequence, done }
   }
 
   /** Adds a record that no message waits for. */
@@ -102,23 +102,23 @@ export class DiskQueue<Record> {
   }
 
   /** Runs `release` once record `after` of this core is durable, or at once if it already is. */
-  gate(room: Room, after: number, release: () => void): void {
-    const state = this.#rooms[room]
+  gate(core: CoreName, after: number, release: () => void): void {
+    const state = this.#cores[core]
     if (after <= state.durable) release()
     else if (!this.#failed) state.gates.push({ after, release })
   }
 
   /** Writes everything since the last call. Called at the end of each turn. */
   flush(): void {
-    this.#noteHang()
+    this.#recordHang()
     if (this.#batch.length === 0 || this.#failed) return
     const batch = this.#batch
     this.#batch = []
-    const writes: [Room, Write][] = []
-    for (const room of allRooms) {
-      const { pending } = this.#rooms[room]
-      if (pending !== null) writes.push([room, pending])
-      this.#rooms[room].pending = null
+    const writes: [CoreName, Write][] = []
+    for (const core of coreNames) {
+      const { pending } = this.#cores[core]
+      if (pending !== null) writes.push([core, pending])
+      this.#cores[core].pending = null
     }
     const since = this.#clock.monotonicMs()
     this.#outstanding.push(since)
@@ -126,13 +126,13 @@ export class DiskQueue<Record> {
       this.#enqueue(() => {
         this.lastWriteMs = this.#clock.monotonicMs() - since
         this.#events.wrote(this.lastWriteMs)
-        this.#noteSlowness(since, this.lastWriteMs)
+        this.#recordSlowness(since, this.lastWriteMs)
         this.#done(writes, error)
       }),
     )
   }
 
-  #noteSlowness(since: number, tookMs: number): void {
+  #recordSlowness(since: number, tookMs: number): void {
     // It is reported only once.
     if (this.#slow.count === SLOW_WRITES) return
     if (tookMs < SLOW_MS) this.#slow.count = 0
@@ -143,7 +143,7 @@ export class DiskQueue<Record> {
     }
   }
 
-  #noteHang(): void {
+  #recordHang(): void {
     const [since] = this.#outstanding
     if (since === undefined || this.#clock.monotonicMs() - since < LATE_MS) {
       this.#lateSince = this.problem = undefined
@@ -156,18 +156,18 @@ export class DiskQueue<Record> {
     this.#events.late(HANGS)
   }
 
-  #done(writes: readonly (readonly [Room, Write])[], error: unknown): void {
+  #done(writes: readonly (readonly [CoreName, Write])[], error: unknown): void {
     this.#outstanding.shift()
     if (this.#failed) return
     if (error !== undefined) {
       // After a failed fsync, the content of the disk is unknown. So no delayed message is ever sent.
       this.#failed = true
-      for (const room of allRooms) this.#rooms[room].gates.length = 0
+      for (const core of coreNames) this.#cores[core].gates.length = 0
       this.#events.failed(error)
       return
     }
-    for (const [room, { sequence, done }] of writes) {
-      const state = this.#rooms[room]
+    for (const [core, { sequence, done }] of writes) {
+      const state = this.#cores[core]
       state.durable = sequence
       const waiting = state.gates.splice(0)
       // The messages are not in the order of the records that they wait for.

@@ -6,18 +6,23 @@ import { MandateError } from '../../../errors.ts'
 import type { Recovered } from '../../../seams/storage.ts'
 import type { TransportEvents } from '../../../seams/transport.ts'
 import { engineHost } from './engine-host.ts'
-import { originalFounding, type Founding, type Leaderships, type LeftCluster } from '../wire/founding.ts'
+import {
+  originalGeneration,
+  type ClusterGeneration,
+  type Leaderships,
+  type LeftCluster,
+} from '../wire/generation.ts'
 import { localHolders, type LocalHolders } from './local-holders.ts'
 import { Memos } from '../wire/memos.ts'
 import type { LogRecord, PeerStatus } from '../wire/messages.ts'
 import type { EngineHost, HostOptions, LocalHolder, LocalLink, PeerEngine } from './peer-engine.ts'
 import type { GatewayLink, GatewayLinkEvents } from '../wire/gateway-link.ts'
-import { beginLife, linkEvents, type PeerLife } from './peer-life.ts'
+import { startRuntime, linkEvents, type PeerRuntime } from './peer-runtime.ts'
 import { openStorage } from './open-storage.ts'
 import { stoppedError } from './stopped-error.ts'
 import { withOwnProblem } from '../wire/peer-problem.ts'
 import { peerStatus } from './peer-status.ts'
-import { createTurns, type Turns } from './turns.ts'
+import { createEventQueue, type EventQueue } from './event-queue.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
 /** Opens the directory, recovers and listens. Resolves when the peer answers. It does not wait for a quorum. */
@@ -37,7 +42,7 @@ export async function startEmbeddedPeer<ToPeer, FromHolder, ToHolder>(
 }
 
 /** How often a peer without data checks whether it may bootstrap a cluster. */
-const LOOK_MS = 200
+const CHECK_MS = 200
 
 export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   /** Called when a link to another peer is up. That peer may lack these memos. */
@@ -45,13 +50,13 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   readonly #options: HostOptions<ToPeer, FromHolder, ToHolder>
   readonly #createEngine: (host: EngineHost<ToPeer, ToHolder>) => PeerEngine<ToPeer, FromHolder, ToHolder>
   readonly #holders: LocalHolders<FromHolder, ToHolder>
-  readonly #turns: Turns
+  readonly #eventQueue: EventQueue
   readonly #memos: Memos
-  #life: PeerLife<ToPeer, FromHolder, ToHolder>
+  #runtime: PeerRuntime<ToPeer, FromHolder, ToHolder>
   /** Null while this peer has no data. */
   #engine: PeerEngine<ToPeer, FromHolder, ToHolder> | null = null
   #stopped = false
-  #startingOver: Promise<void> | undefined
+  #reinitializing: Promise<void> | undefined
   #closing: Promise<void> | null = null
   #stopping: Promise<void> | null = null
   #failure: unknown
@@ -64,7 +69,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   ) {
     this.#options = options
     this.#createEngine = createEngine
-    this.#turns = createTurns(
+    this.#eventQueue = createEventQueue(
       {
         afterTask: () => this.#engine?.afterTask?.(),
         settle: () => this.#settle(),
@@ -74,75 +79,83 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
       (task) => this.#soon(task),
     )
     this.#holders = localHolders({
-      turns: this.#turns,
-      host: () => this.#life.host,
+      turns: this.#eventQueue,
+      host: () => this.#runtime.host,
       gateway: () => this.#engine?.gateway,
     })
     this.#memos = new Memos(options.storage.memos, {
       report: (failure) => options.report(failure),
-      enqueue: (task) => this.#turns.enqueue(task),
+      enqueue: (task) => this.#eventQueue.enqueue(task),
     })
-    this.#life = this.#begin(recovered, null)
+    this.#runtime = this.#begin(recovered, null)
   }
 
-  #begin(recovered: Recovered<LogRecord>, left: LeftCluster | null): PeerLife<ToPeer, FromHolder, ToHolder> {
-    const life = beginLife(this.#options, recovered, left, {
+  #begin(
+    recovered: Recovered<LogRecord>,
+    left: LeftCluster | null,
+  ): PeerRuntime<ToPeer, FromHolder, ToHolder> {
+    const runtime = startRuntime(this.#options, recovered, left, {
       engine: () => this.#engine,
-      enqueue: (task) => this.#turns.enqueue(task),
-      join: (founding, replaces) => this.#join(recovered, founding, replaces),
-      startOver: (reason) => this.#startOver(reason),
+      enqueue: (task) => this.#eventQueue.enqueue(task),
+      join: (generation, replaces) => this.#join(recovered, generation, replaces),
+      startOver: (reason) => this.#reinitialize(reason),
       foundOwn: (cluster) => {
         const isBlank = this.#engine === null && this.#closing === null
         if (isBlank && this.#options.adoptCluster?.(cluster) === true) this.#renew(left)
       },
       diskFailed: (error) => this.#fail('writing the log', error),
     })
-    life.membership?.blank.expectLease(this.#expectedLeaseMs)
-    const founding = life.membership === undefined ? originalFounding : life.membership.founding
-    if (founding !== null) this.#takePart(life, founding)
-    return life
+    runtime.membership?.blank.expectLease(this.#expectedLeaseMs)
+    const generation = runtime.membership === undefined ? originalGeneration : runtime.membership.founding
+    if (generation !== null) this.#takePart(runtime, generation)
+    return runtime
   }
 
-  #takePart(life: PeerLife<ToPeer, FromHolder, ToHolder>, founding: Founding, isNew = false): void {
+  #takePart(
+    runtime: PeerRuntime<ToPeer, FromHolder, ToHolder>,
+    generation: ClusterGeneration,
+    isNew = false,
+  ): void {
     this.#engine = this.#createEngine(
-      engineHost(this.#options, life, founding, {
+      engineHost(this.#options, runtime, generation, {
         isNew,
         memos: this.#memos,
         isStopped: () => this.#stopped,
         beatHolders: () => this.#holders.beat(),
-        startOver: (reason) => this.#startOver(reason),
+        startOver: (reason) => this.#reinitialize(reason),
       }),
     )
   }
 
   async start(): Promise<void> {
-    await this.#life.transport.start(this.events)
+    await this.#runtime.transport.start(this.events)
     this.begin()
   }
 
   /** Called when the links have started. A host without promises, which carries the messages itself, calls it directly. */
   begin(): void {
-    if (this.#engine === null) this.#foundWhenReady()
+    if (this.#engine === null) this.#bootstrapWhenReady()
     else this.#engine.started?.()
   }
 
   /** Waits until this blank peer is ready to bootstrap a cluster, and then tells the other peers immediately. */
-  #foundWhenReady(wasReady = false): void {
-    const { membership, timers, transport } = this.#life
+  #bootstrapWhenReady(wasReady = false): void {
+    const { membership, timers, transport } = this.#runtime
     if (membership === undefined || membership.founding !== null) return
     const { readyInMs } = membership.blank
-    if (readyInMs > 0) return timers.set('ready', Math.min(readyInMs, LOOK_MS), () => this.#foundWhenReady())
+    if (readyInMs > 0)
+      return timers.set('ready', Math.min(readyInMs, CHECK_MS), () => this.#bootstrapWhenReady())
     if (!wasReady) transport.reconnect?.()
     // Keep polling, because a founding may still be waiting for others, and a lone peer gets no handshake to trigger
     // it.
-    timers.set('ready', LOOK_MS, () => this.#foundWhenReady(true))
+    timers.set('ready', CHECK_MS, () => this.#bootstrapWhenReady(true))
     membership.blank.found()
   }
 
   /** Receives the events of the links. */
   get events(): TransportEvents<ToPeer, FromHolder> {
     return linkEvents(
-      this.#life,
+      this.#runtime,
       this.#options.clock,
       () => this.#engine,
       () => this.blankStatus,
@@ -153,21 +166,25 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   /**
    * Makes this blank peer a member. Once the record is written, its data directory never takes part in another cluster.
    */
-  #join({ storageId, incarnation, run }: Recovered<LogRecord>, founding: Founding, replaces: boolean): void {
-    const life = this.#life
+  #join(
+    { storageId, incarnation, run }: Recovered<LogRecord>,
+    generation: ClusterGeneration,
+    replaces: boolean,
+  ): void {
+    const runtime = this.#runtime
     const self: LogRecord = { type: 'peer', peer: this.#options.self, storageId, incarnation, run }
     // Older versions do not know `founding` records, so write a plain record wherever that is enough.
     const record: LogRecord =
-      founding.id === '' && !replaces
+      generation.id === '' && !replaces
         ? self
-        : { type: 'founding', ...founding, ...(replaces && { replaces }) }
+        : { type: 'founding', ...generation, ...(replaces && { replaces }) }
     this.#options.storage.append([record], (error) =>
-      life.enqueue(() => {
+      runtime.enqueue(() => {
         if (error !== undefined) return this.#fail('writing the log', error)
-        life.replaces = replaces
-        life.membership?.joined(founding)
-        this.#takePart(life, founding, true)
-        life.transport.reconnect?.()
+        runtime.replaces = replaces
+        runtime.membership?.joined(generation)
+        this.#takePart(runtime, generation, true)
+        runtime.transport.reconnect?.()
         this.begin()
         this.#holders.up()
       }),
@@ -175,7 +192,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   }
 
   /** Leaves the cluster for good. To the other peers this looks like a lost disk. */
-  #startOver(reason: string): void {
+  #reinitialize(reason: string): void {
     if (this.#options.replaced !== undefined) return this.#options.replaced(reason)
     const led = this.#engine?.leaderships?.()
     if (led === undefined || this.#options.storage.renew === undefined || this.#closing !== null) return
@@ -190,19 +207,19 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   /** Begins another life with an empty directory. */
   #renew(left: LeftCluster | null): void {
     const { storage } = this.#options
-    const { transport, timers } = this.#life
-    this.#life.isOver = true
+    const { transport, timers } = this.#runtime
+    this.#runtime.isOver = true
     timers.stop()
     this.#engine = null
-    this.#turns.clear()
-    const startOver = async (): Promise<void> => {
+    this.#eventQueue.clear()
+    const reinitialize = async (): Promise<void> => {
       await transport.close()
       const recovered = (await storage.renew?.()) as Recovered<LogRecord>
       if (this.#stopped) return
-      this.#life = this.#begin(recovered, left)
+      this.#runtime = this.#begin(recovered, left)
       await this.start()
     }
-    this.#startingOver = startOver().catch((cause: unknown) => this.#fail('starting over', cause))
+    this.#reinitializing = reinitialize().catch((cause: unknown) => this.#fail('starting over', cause))
   }
 
   /** Connects a session, observer or operator in this process. */
@@ -213,7 +230,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   /** Records a local session's lease. It is kept across a reinitialization, because a standby does not repeat it. */
   expectLease(leaseMs: number): void {
     this.#expectedLeaseMs = Math.max(this.#expectedLeaseMs, leaseMs)
-    this.#life.membership?.blank.expectLease(leaseMs)
+    this.#runtime.membership?.blank.expectLease(leaseMs)
   }
 
   /**
@@ -222,7 +239,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   connect(events: GatewayLinkEvents<ToHolder>): GatewayLink<FromHolder> {
     const link = this.attach(events)
     const beats = (): boolean => this.#engine?.beats === true
-    const reason = this.#life.membership?.problem.reason ?? 'this peer has no data'
+    const reason = this.#runtime.membership?.problem.reason ?? 'this peer has no data'
     if (this.#engine === null) this.#soon(() => events.down(reason))
     else this.#soon(() => events.up())
     return {
@@ -240,10 +257,10 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
 
   /** The status of a peer without data, or the reason why there is none. Undefined if the engine can answer. */
   get blankStatus(): PeerStatus | Problem | undefined {
-    const { membership } = this.#life
+    const { membership } = this.#runtime
     if (this.#engine !== null || membership === undefined) return undefined
     if (membership.isShutOut) return membership.problem
-    const status = peerStatus(this.#options, this.#life)
+    const status = peerStatus(this.#options, this.#runtime)
     // With several peers, the status of the others already shows why this one waits, unless they are of another cluster.
     const { hasRival, waitsForLongLease } = membership.blank
     const waitsAlone = hasRival || (status.peers.length === 1 && waitsForLongLease)
@@ -280,14 +297,14 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
 
   /** Handles what local sessions have sent without waiting for a microtask, for a process that exits. */
   finishTurn(): void {
-    this.#turns.finishNow()
+    this.#eventQueue.finishNow()
   }
 
   /** Stops everything at once and sends nothing, as `kill -9` does. */
   halt(): void {
     this.#stopped = true
-    this.#life.timers.stop()
-    this.#turns.stop()
+    this.#runtime.timers.stop()
+    this.#eventQueue.stop()
   }
 
   #stop(): Promise<void> {
@@ -299,12 +316,12 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     if (this.#stopped) return
     if (this.#failure === undefined && this.#engine?.lastRecord !== undefined) {
       const record = this.#engine.lastRecord()
-      if (record !== null) this.#life.disk.note(record)
-      this.#life.disk.flush()
+      if (record !== null) this.#runtime.disk.note(record)
+      this.#runtime.disk.flush()
     }
     this.halt()
-    await this.#startingOver
-    await this.#life.transport.close()
+    await this.#reinitializing
+    await this.#runtime.transport.close()
     await this.#memos.close()
     await this.#options.storage.close()
   }
@@ -330,7 +347,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   #settle(): boolean {
     if (this.#engine === null) return false
     if (this.#engine.settle()) return true
-    this.#life.disk.flush()
+    this.#runtime.disk.flush()
     this.#engine.settled?.()
     return false
   }

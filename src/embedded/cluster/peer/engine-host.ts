@@ -1,11 +1,11 @@
 /** Builds the `EngineHost` through which an engine uses its peer. */
-import type { Founding } from '../wire/founding.ts'
+import type { ClusterGeneration } from '../wire/generation.ts'
 import type { LogRecord } from '../wire/messages.ts'
 import type { EngineHost, HostOptions } from './peer-engine.ts'
-import { followPeers, type PeerLife } from './peer-life.ts'
+import { followPeers, type PeerRuntime } from './peer-runtime.ts'
 import { peerStatus } from './peer-status.ts'
 
-interface Surroundings extends Pick<EngineHost<never, never>, 'memos' | 'beatHolders'> {
+interface EngineHostDeps extends Pick<EngineHost<never, never>, 'memos' | 'beatHolders'> {
   /** Whether this peer has bootstrapped or joined the cluster in this process. */
   readonly isNew: boolean
   isStopped(): boolean
@@ -15,17 +15,19 @@ interface Surroundings extends Pick<EngineHost<never, never>, 'memos' | 'beatHol
 
 export function engineHost<ToPeer, FromHolder, ToHolder>(
   options: HostOptions<ToPeer, FromHolder, ToHolder>,
-  life: PeerLife<ToPeer, FromHolder, ToHolder>,
-  founding: Founding,
-  { memos, beatHolders, isNew, isStopped, startOver }: Surroundings,
+  runtime: PeerRuntime<ToPeer, FromHolder, ToHolder>,
+  generation: ClusterGeneration,
+  { memos, beatHolders, isNew, isStopped, startOver: reinitialize }: EngineHostDeps,
 ): EngineHost<ToPeer, ToHolder> {
   const { self } = options
-  const { recovered, membership, peerRecords, replaces, contacts, transport, timers, disk, enqueue } = life
+  const { recovered, membership, peerRecords, replaces, contacts, transport, timers, disk, enqueue } = runtime
   const { incarnation, storageId, records } = recovered
-  const { tokenFloor, members } = founding
+  const { tokenFloor, members } = generation
   const [firstFounder = null] = isNew && !replaces && self in members ? Object.keys(members).toSorted() : []
-  const foundingRecords: readonly LogRecord[] =
-    founding.id === '' && !replaces ? [] : [{ type: 'founding', ...founding, ...(replaces && { replaces }) }]
+  const generationRecords: readonly LogRecord[] =
+    generation.id === '' && !replaces
+      ? []
+      : [{ type: 'founding', ...generation, ...(replaces && { replaces }) }]
   return {
     incarnation,
     storageId,
@@ -42,18 +44,18 @@ export function engineHost<ToPeer, FromHolder, ToHolder>(
     founder: firstFounder,
     replacedBy: replaces ? storageId : undefined,
     memberRecords: () => [
-      ...foundingRecords,
+      ...generationRecords,
       ...[...peerRecords.values()].map((record) => ({ type: 'peer', ...record }) as const),
     ],
     allKnowSnapshots: () => membership?.allAreNew !== false,
     sawOldVersion: () => membership?.sawOldVersion === true,
     isOldVersion: (peer) => membership?.isOldVersion(peer) === true,
-    status: () => peerStatus(options, life),
+    status: () => peerStatus(options, runtime),
     get stopped() {
-      return isStopped() || life.isOver
+      return isStopped() || runtime.isOver
     },
-    followPeers: (peers) => followPeers(options, life, peers),
+    followPeers: (peers) => followPeers(options, runtime, peers),
     leaderless: () => membership?.leaderless(),
-    startOver: (reason) => enqueue(() => startOver(reason)),
+    startOver: (reason) => enqueue(() => reinitialize(reason)),
   }
 }

@@ -2,10 +2,10 @@
 import type { MandateError } from '../../../errors.ts'
 import type { SessionHost } from '../../protocols/registry/types.ts'
 import type { HolderGateway, Link, LocalHolder, LocalLink } from './peer-engine.ts'
-import type { Turns } from './turns.ts'
+import type { EventQueue } from './event-queue.ts'
 
 export interface HoldersOptions<FromHolder, ToHolder> {
-  readonly turns: Turns
+  readonly turns: EventQueue
   host(): SessionHost
   /** Undefined while the peer has no data. Messages to it are lost then. */
   gateway(): HolderGateway<FromHolder, ToHolder> | undefined
@@ -21,15 +21,15 @@ export interface LocalHolders<FromHolder, ToHolder> {
 }
 
 export function localHolders<FromHolder, ToHolder>({
-  turns,
+  turns: eventQueue,
   host,
   gateway,
 }: HoldersOptions<FromHolder, ToHolder>): LocalHolders<FromHolder, ToHolder> {
   const holders = new Map<Link<ToHolder>, LocalHolder<ToHolder>>()
-  const deliverToAll = (tell: (holder: LocalHolder<ToHolder>) => void): void => {
+  const deliverToAll = (deliver: (holder: LocalHolder<ToHolder>) => void): void => {
     if (holders.size === 0) return
-    turns.deliver(() => {
-      for (const [link, holder] of [...holders]) if (holders.has(link)) tell(holder)
+    eventQueue.deliver(() => {
+      for (const [link, holder] of [...holders]) if (holders.has(link)) deliver(holder)
     })
   }
   return {
@@ -40,7 +40,7 @@ export function localHolders<FromHolder, ToHolder>({
           return host()
         },
         send: (message) =>
-          turns.deliver(() => {
+          eventQueue.deliver(() => {
             if (isOpen) holder.message(message)
           }),
       }
@@ -50,12 +50,12 @@ export function localHolders<FromHolder, ToHolder>({
           return host()
         },
         send: (message) => {
-          if (isOpen) turns.enqueue(() => gateway()?.fromHolder(link, message))
+          if (isOpen) eventQueue.enqueue(() => gateway()?.fromHolder(link, message))
         },
         close: () => {
           isOpen = false
           holders.delete(link)
-          turns.enqueue(() => gateway()?.detached(link))
+          eventQueue.enqueue(() => gateway()?.detached(link))
         },
       }
     },

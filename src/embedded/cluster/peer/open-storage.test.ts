@@ -8,17 +8,17 @@ it.each([
   [60_000, [expect.stringContaining('check the disk')]],
 ])('a log that takes %i ms to open is reported only if that is 5 s or more', async (ms, expected) => {
   const clock = manualClock()
-  const told: string[] = []
+  const reported: string[] = []
   const opening = openStorage({
     self: 'a',
     clock,
-    report: ({ error }) => void told.push(messageOf(error)),
+    report: ({ error }) => void reported.push(messageOf(error)),
     storage: {
       open: () => new Promise<never>((resolve) => clock.setTimer(ms, () => resolve('log' as never))),
     },
   })
   clock.advance(ms)
   expect(await opening).toBe('log')
-  expect(told).toEqual(expected)
+  expect(reported).toEqual(expected)
   expect(clock.pendingTimers()).toBe(0)
 })

@@ -7,8 +7,8 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Storage } from '../../../seams/storage.ts'
 import type { Transport } from '../../../seams/transport.ts'
 import type { DiskQueue } from './disk-queue.ts'
-import type { Leaderships } from '../wire/founding.ts'
-import type { FoundingOptions } from '../membership/membership-options.ts'
+import type { Leaderships } from '../wire/generation.ts'
+import type { BootstrapOptions } from '../membership/membership-options.ts'
 import type { Memos } from '../wire/memos.ts'
 import type { LogRecord, PeerStatus } from '../wire/messages.ts'
 import type { PeerContacts } from './peer-contacts.ts'
@@ -175,7 +175,7 @@ export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   readonly version: string
   readonly clock: Clock
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: FoundingOptions | undefined
+  readonly founding?: BootstrapOptions | undefined
   /** The peers that the status shows. @default all */
   readonly gateways?: Readonly<Record<PeerId, string>> | undefined
   /** This peer joins a running cluster, and takes no part until the log has admitted it. @default false */

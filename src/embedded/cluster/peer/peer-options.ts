@@ -7,7 +7,7 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Random } from '../../../seams/random.ts'
 import type { ProcessIdentity, Storage } from '../../../seams/storage.ts'
 import type { Transport } from '../../../seams/transport.ts'
-import type { FoundingOptions } from '../membership/membership-options.ts'
+import type { BootstrapOptions } from '../membership/membership-options.ts'
 import type { Membership } from '../membership/membership.ts'
 import type { HolderMessage, LogRecord, PeerMessage, PeerRecord, GatewayMessage } from '../wire/messages.ts'
 import type { RosterOptions } from '../roster/roster-options.ts'
@@ -52,7 +52,7 @@ export interface PeerOptions {
   readonly random: Random
   readonly storage: Storage<LogRecord>
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: FoundingOptions | undefined
+  readonly founding?: BootstrapOptions | undefined
   /** As in `HostOptions`. */
   readonly joins?: boolean | undefined
   replaced?(reason: string): void

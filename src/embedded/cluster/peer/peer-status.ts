@@ -6,7 +6,7 @@ import type { HostOptions } from './peer-engine.ts'
 
 const ONE_WAY = 'it is reachable, but does not connect back; check its list of peers, and the firewall'
 
-interface StatusParts {
+interface StatusDeps {
   readonly contacts: PeerContacts
   readonly transport: Pick<Transport<never, never, never>, 'problem' | 'problemKind' | 'receivesFrom'>
   readonly disk: Pick<DiskQueue<never>, 'lastWriteMs' | 'problem'>
@@ -15,7 +15,7 @@ interface StatusParts {
 /** The part of the status that needs no engine, and so is all that a peer without data reports. */
 export function peerStatus(
   { self, cluster, version, peers, gateways = peers, storage, clock }: HostOptions<never, never, never>,
-  { contacts, transport, disk }: StatusParts,
+  { contacts, transport, disk }: StatusDeps,
 ): PeerStatus {
   const now = clock.monotonicMs()
   const { lastWriteMs } = disk

@@ -99,17 +99,17 @@ describe('NamedTimers', () => {
     const clock = manualClock()
     const lags: number[] = []
     const timers = new NamedTimers(clock, (lateMs) => void lags.push(lateMs))
-    const told: number[] = []
-    timers.setAccusation('election', 100, (lateMs) => void told.push(lateMs))
+    const reported: number[] = []
+    timers.setAccusation('election', 100, (lateMs) => void reported.push(lateMs))
     clock.advance(100)
-    expect([lags, told]).toEqual([[0], [0]])
-    timers.setAccusation('election', 100, (lateMs) => void told.push(lateMs))
+    expect([lags, reported]).toEqual([[0], [0]])
+    timers.setAccusation('election', 100, (lateMs) => void reported.push(lateMs))
     clock.advance(50)
-    timers.setAccusation('election', 100, (lateMs) => void told.push(lateMs))
+    timers.setAccusation('election', 100, (lateMs) => void reported.push(lateMs))
     // Due at 150 by the first setting and at 200 by the second. The process was late for both.
     clock.stall(170)
     clock.advance(0)
     expect(lags).toEqual([0, 120])
-    expect(told).toEqual([0, 120])
+    expect(reported).toEqual([0, 120])
   })
 })

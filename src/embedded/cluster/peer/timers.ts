@@ -77,11 +77,11 @@ export class NamedTimers {
       return
     }
     known?.handle.cancel()
-    const handle = this.#clock.setTimer(delayMs, () => this.#look(name))
+    const handle = this.#clock.setTimer(delayMs, () => this.#check(name))
     this.#timers.set(name, { handle, firesAt: dueAt, dueAt, accuses, fire })
   }
 
-  #look(name: string): void {
+  #check(name: string): void {
     const timer = this.#timers.get(name)
     if (timer === undefined) return
     const now = this.#clock.monotonicMs()
@@ -90,7 +90,7 @@ export class NamedTimers {
     this.#lagged(lateMs)
     if (leftMs > 0) {
       timer.firesAt = timer.dueAt
-      timer.handle = this.#clock.setTimer(leftMs, () => this.#look(name))
+      timer.handle = this.#clock.setTimer(leftMs, () => this.#check(name))
     } else if (timer.accuses) this.setAfterPoll(name, () => timer.fire(lateMs))
     else {
       this.#timers.delete(name)

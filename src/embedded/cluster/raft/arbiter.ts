@@ -234,7 +234,7 @@ export class Arbiter {
       }
       if (rival !== null && this.#isAlive(rival, now)) continue
       this.#parkedOpens.delete(key)
-      const refusal = this.#noRoom()
+      const refusal = this.#capacityError()
       if (refusal !== null) {
         this.#host.turnAway(parked.gateway, key, refusal)
         continue
@@ -244,7 +244,7 @@ export class Arbiter {
   }
 
   /** Returns the error for a new session, if any. While campaigns are refused, a session would only grow the log. */
-  #noRoom(): ErrorReply | null {
+  #capacityError(): ErrorReply | null {
     const { limits } = this.#ahead
     return this.#host.refusal() ?? (isFull(this.#ahead) ? tooManySessions(limits.sessions) : null)
   }

@@ -41,7 +41,7 @@ type MessageForClients = Extract<
   { kind: 'read-index' | 'read-index-reply' | 'operator-asks' | 'holder-answers' }
 >
 
-interface ClientServiceParts {
+interface ClientServiceDeps {
   readonly host: EngineHost<PeerMessage, GatewayMessage>
   readonly members: Members
   readonly raft: RaftRunner
@@ -60,19 +60,19 @@ interface ClientServiceParts {
 export class ClientService implements HolderGateway<MessageOfOthers, GatewayMessage> {
   readonly gateway: SessionGateway
   readonly #options: PeerOptions
-  readonly #parts: ClientServiceParts
+  readonly #deps: ClientServiceDeps
   readonly #observers: Observers
   readonly #reads: Reads
   readonly #handovers: HandoverRouter
   readonly #leaderContact: LeaderContact
   readonly #crowd: CrowdBatches
 
-  constructor(options: PeerOptions, parts: ClientServiceParts) {
+  constructor(options: PeerOptions, deps: ClientServiceDeps) {
     const { self, timing } = options
-    const { host, members, raft, sender, arbiter } = parts
-    const { registry } = parts.machine
+    const { host, members, raft, sender, arbiter } = deps
+    const { registry } = deps.machine
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
     this.#leaderContact = new LeaderContact(this.#now)
     this.#reads = new Reads(self, host.processNumber, {
       readLocally: (id) => raft.feed({ type: 'read', id }),
@@ -81,14 +81,14 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
     const read = (done: (ok: boolean) => void): void => this.#read(2 * timing.electionTimeoutMs[1], done)
     this.#observers = new Observers(registry, read)
     this.#crowd = new CrowdBatches(registry, host, timing.heartbeatMs)
-    const relay = new KeepaliveRelay(options, this.#leaderContact, parts)
+    const relay = new KeepaliveRelay(options, this.#leaderContact, deps)
     this.gateway = new SessionGateway(registry, options, {
       members,
       others: this,
       arbiter,
       read,
       sendToLeader: (proposal) => {
-        const leader = parts.leader()
+        const leader = deps.leader()
         if (leader !== null) sender.send(leader, { kind: 'propose', proposal })
       },
       keepalive: (keepalive) => {
@@ -126,11 +126,11 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
         return
       case 'status':
         this.#read(statusWaitMs(this.#options.timing), (quorum) =>
-          this.#parts.host.memos.answer(
+          this.#deps.host.memos.answer(
             link,
             message,
             this.#status(quorum, message.election),
-            this.#parts.memoQuorums(),
+            this.#deps.memoQuorums(),
           ),
         )
         return
@@ -155,7 +155,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
       case 'read-index': {
         const { id } = message
         this.#reads.requestFor((index) =>
-          this.#parts.sender.send(from, { kind: 'read-index-reply', id, index }),
+          this.#deps.sender.send(from, { kind: 'read-index-reply', id, index }),
         )
         return
       }
@@ -173,7 +173,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
 
   #changeMembers(link: Link<GatewayMessage>, id: number, request: MembersRequest): void {
     try {
-      if (this.#parts.changes.request(request)) link.send({ type: 'members-answer', id, error: null })
+      if (this.#deps.changes.request(request)) link.send({ type: 'members-answer', id, error: null })
     } catch (error) {
       if (!isMandateError(error)) throw error
       const { code, message, details } = error
@@ -182,8 +182,8 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   }
 
   #status(quorum: boolean, election: string | null): PeerStatus {
-    const { host, machine, members, voter, leader, changes } = this.#parts
-    const { raft } = this.#parts.raft
+    const { host, machine, members, voter, leader, changes } = this.#deps
+    const { raft } = this.#deps.raft
     const { registry, heldSince, endings, appliedIndex } = machine
     const { self } = this.#options
     const { voters, outgoing } = members.configuration
@@ -207,7 +207,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   // ---- reads and keepalives -------------------------------------------------------------------------------------
 
   #read(timeoutMs: number, done: (ok: boolean) => void): void {
-    this.#reads.request(this.#parts.leader(), this.#now + timeoutMs, done)
+    this.#reads.request(this.#deps.leader(), this.#now + timeoutMs, done)
   }
 
   /** Raft has confirmed or refused a read, at this peer or at the leader. */
@@ -218,7 +218,7 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   /** A voter has answered a keepalive. */
   replied(reply: Exclude<VoterReply, { type: 'withdraw-answer' }>): void {
     if (reply.type === 'keepalive-ack' && reply.voter !== this.#options.self)
-      this.#parts.stepTime.acknowledged(reply.session, reply.sequence, this.#now)
+      this.#deps.stepTime.acknowledged(reply.session, reply.sequence, this.#now)
     if (this.#crowd.includes(reply.session)) this.#crowd.add(() => this.gateway.support(reply))
     else this.gateway.support(reply)
   }
@@ -251,13 +251,13 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
   /** Resends messages that may have been lost. `reachesLeader` says whether the leader hears this peer. */
   everyHeartbeat(reachesLeader: boolean, now: number): void {
     this.gateway.retry()
-    if (this.#reads.waiting) this.#reads.retry(this.#parts.leader(), now)
+    if (this.#reads.waiting) this.#reads.retry(this.#deps.leader(), now)
     // A follower whose disk hangs soon stops receiving entries, so its sessions would not learn of their wins.
-    const isStalled = this.#parts.host.disk.problem !== undefined && this.#parts.arbiter() === null
+    const isStalled = this.#deps.host.disk.problem !== undefined && this.#deps.arbiter() === null
     this.#leaderContact.heartbeat(reachesLeader && !isStalled, now)
     const outOfContactMs = this.#leaderContact.outOfContactMs(now)
     if (outOfContactMs === 0) this.#observers.regainedContact()
     else if (outOfContactMs > 1.5 * this.#options.timing.electionTimeoutMs[1])
-      this.#observers.lostContact(this.#parts.host.disk.problem ?? 'no quorum of peers is reachable')
+      this.#observers.lostContact(this.#deps.host.disk.problem ?? 'no quorum of peers is reachable')
   }
 }

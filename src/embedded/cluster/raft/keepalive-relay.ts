@@ -14,7 +14,7 @@ import type { VoterRunner } from './voter-runner.ts'
  */
 const OUT_OF_CONTACT_TIMEOUTS = 4
 
-interface RelayParts {
+interface RelayDeps {
   readonly raft: RaftRunner
   readonly machine: StateMachine
   readonly voter: VoterRunner
@@ -24,21 +24,17 @@ interface RelayParts {
 export class KeepaliveRelay {
   readonly #options: Pick<PeerOptions, 'clock' | 'timing'>
   readonly #leaderContact: LeaderContact
-  readonly #parts: RelayParts
+  readonly #deps: RelayDeps
 
-  constructor(
-    options: Pick<PeerOptions, 'clock' | 'timing'>,
-    leaderContact: LeaderContact,
-    parts: RelayParts,
-  ) {
+  constructor(options: Pick<PeerOptions, 'clock' | 'timing'>, leaderContact: LeaderContact, deps: RelayDeps) {
     this.#options = options
     this.#leaderContact = leaderContact
-    this.#parts = parts
+    this.#deps = deps
   }
 
   send(keepalive: Keepalive): void {
     const { clock, timing } = this.#options
-    const { machine, stepTime, voter } = this.#parts
+    const { machine, stepTime, voter } = this.#deps
     const now = clock.monotonicMs()
     const maxMs = OUT_OF_CONTACT_TIMEOUTS * timing.electionTimeoutMs[1]
     if (this.#leaderContact.outOfContactMs(now) > maxMs || !this.#isOfThisCluster(keepalive)) return
@@ -53,7 +49,7 @@ export class KeepaliveRelay {
    * log shows whether it exists.
    */
   #isOfThisCluster({ session, epoch }: Keepalive): boolean {
-    const { raft, machine } = this.#parts
+    const { raft, machine } = this.#deps
     const { registry, appliedIndex } = machine
     if (epoch > appliedIndex) return epoch <= lastIndex(raft.raft.log)
     return epoch <= (registry.sessions.get(session)?.epoch ?? -1)

@@ -12,7 +12,7 @@ import type { SessionGateway } from './session-gateway.ts'
 import type { StateMachine } from './state-machine.ts'
 import type { VoterRunner } from './voter-runner.ts'
 
-interface LeaderDutiesParts {
+interface LeaderDutiesDeps {
   readonly host: EngineHost<PeerMessage, GatewayMessage>
   readonly members: Members
   readonly raft: RaftRunner
@@ -25,14 +25,14 @@ interface LeaderDutiesParts {
 
 export class LeaderDuties {
   readonly #options: PeerOptions
-  readonly #parts: LeaderDutiesParts
+  readonly #deps: LeaderDutiesDeps
   #arbiter: Arbiter | null = null
   /** Resolves the promise that `handOver` returned. */
   #handedOver: (() => void) | null = null
 
-  constructor(options: PeerOptions, parts: LeaderDutiesParts) {
+  constructor(options: PeerOptions, deps: LeaderDutiesDeps) {
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
   }
 
   /** Null unless this peer is the Raft leader. */
@@ -43,20 +43,20 @@ export class LeaderDuties {
   begin(): void {
     if (this.#arbiter !== null) return
     const { clock, tap } = this.#options
-    tap?.led(this.#parts.raft.raft.term)
+    tap?.led(this.#deps.raft.raft.term)
     this.#arbiter = this.#newArbiter()
     this.#arbiter.examine(clock.monotonicMs())
   }
 
   end(): void {
-    if (this.#arbiter !== null) this.#options.tap?.steppedDown(this.#parts.raft.raft.term)
+    if (this.#arbiter !== null) this.#options.tap?.steppedDown(this.#deps.raft.raft.term)
     this.#arbiter = null
     this.#handedOver?.()
   }
 
   #newArbiter(): Arbiter {
     const { self, timing, clock } = this.#options
-    const { host, members, raft, machine, voter, gateway, logLimit, sender } = this.#parts
+    const { host, members, raft, machine, voter, gateway, logLimit, sender } = this.#deps
     return new Arbiter(
       { members, bounds: timing, heartbeatMs: timing.heartbeatMs },
       {
@@ -86,11 +86,11 @@ export class LeaderDuties {
    * Transfers the Raft leadership before a stop, which costs the others a round trip instead of an election timeout.
    */
   handOver(): Promise<void> {
-    if (this.#arbiter === null || this.#parts.members.configuration.voters.length === 1)
+    if (this.#arbiter === null || this.#deps.members.configuration.voters.length === 1)
       return Promise.resolve()
     return new Promise((resolve) => {
       this.#handedOver = resolve
-      const { host, raft } = this.#parts
+      const { host, raft } = this.#deps
       host.timers.set('hand-over', this.#options.timing.electionTimeoutMs[0], resolve)
       host.enqueue(() => raft.feed({ type: 'transfer', to: null }))
     })
@@ -103,12 +103,12 @@ export class LeaderDuties {
 
   /** A leader whose disk hangs can commit nothing, so it hands over. */
   watchDisk(): void {
-    const { disk, timers, enqueue } = this.#parts.host
+    const { disk, timers, enqueue } = this.#deps.host
     if (!disk.busy) return timers.cancel('disk')
     if (timers.has('disk')) return
     timers.set('disk', this.#options.timing.electionTimeoutMs[0], () =>
       enqueue(() => {
-        if (this.#arbiter !== null) this.#parts.raft.feed({ type: 'transfer', to: null })
+        if (this.#arbiter !== null) this.#deps.raft.feed({ type: 'transfer', to: null })
       }),
     )
   }

@@ -27,8 +27,8 @@ function membersAt(named: Named, host = {}): LogMembers {
       entries: [{ index: 1, term: 3, data: { type: 'members', ...named } }],
     },
   )
-  const parts = { first, members: new Members(first, manualClock()), raft: { raft }, host }
-  return new LogMembers({ self: 'a', peers }, parts as unknown as ConstructorParameters<typeof LogMembers>[1])
+  const deps = { first, members: new Members(first, manualClock()), raft: { raft }, host }
+  return new LogMembers({ self: 'a', peers }, deps as unknown as ConstructorParameters<typeof LogMembers>[1])
 }
 
 it.each<[string, Named, boolean, boolean]>([

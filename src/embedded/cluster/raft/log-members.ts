@@ -10,7 +10,7 @@ import type { Members } from './members.ts'
 import type { RaftRunner } from './raft-runner.ts'
 import type { ReturningMembers } from './returning-members.ts'
 
-interface LogMembersParts {
+interface LogMembersDeps {
   readonly host: EngineHost<PeerMessage, GatewayMessage>
   readonly members: Members
   readonly raft: RaftRunner
@@ -23,23 +23,23 @@ interface LogMembersParts {
 
 export class LogMembers implements EngineMembers {
   readonly #options: Pick<PeerOptions, 'self' | 'peers' | 'roster'>
-  readonly #parts: LogMembersParts
+  readonly #deps: LogMembersDeps
 
-  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'roster'>, parts: LogMembersParts) {
+  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'roster'>, deps: LogMembersDeps) {
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
     if (this.#named.since.index > 0) this.follow()
     else this.#followPeers()
-    parts.members.isJoining = isJoining(parts.raft.raft)
+    deps.members.isJoining = isJoining(deps.raft.raft)
   }
 
   get #named() {
-    return membersOf(this.#parts.raft.raft)
+    return membersOf(this.#deps.raft.raft)
   }
 
   /** Called when the membership in the log has changed. */
   follow(): void {
-    const { host, members, raft } = this.#parts
+    const { host, members, raft } = this.#deps
     const named = this.#named
     members.changed(named, named.learners)
     members.isJoining = isJoining(raft.raft)
@@ -59,7 +59,7 @@ export class LogMembers implements EngineMembers {
     const { peers, roster } = this.#options
     // `RosterMember` keeps the links of a discovered cluster.
     if (roster !== undefined) return
-    const { host, members } = this.#parts
+    const { host, members } = this.#deps
     const now = wanted ?? peers
     const others = members.all.filter((peer) => now[peer] === undefined)
     // After a reinitialization this process may already know an added peer, but its clients still need to be told.
@@ -68,11 +68,11 @@ export class LogMembers implements EngineMembers {
   }
 
   configuration(): Configuration {
-    return this.#parts.members.configuration
+    return this.#deps.members.configuration
   }
 
   isJoining(): boolean {
-    return this.#parts.members.isJoining
+    return this.#deps.members.isJoining
   }
 
   /**
@@ -80,7 +80,7 @@ export class LogMembers implements EngineMembers {
    * again, so the log can have other members without having `wanted`.
    */
   movedPeers(): Readonly<Record<PeerId, string>> | undefined {
-    const { members, first } = this.#parts
+    const { members, first } = this.#deps
     const hasMoved = this.#named.wanted !== undefined || members.all.some((peer) => !first.includes(peer))
     return hasMoved ? this.#options.peers : undefined
   }
@@ -91,17 +91,17 @@ export class LogMembers implements EngineMembers {
 
   mayHaveOtherVoters(): boolean {
     if (this.isJoining() || this.movedPeers() !== undefined) return true
-    return this.#named.voters.length < this.#parts.first.length
+    return this.#named.voters.length < this.#deps.first.length
   }
 
   /** Can be true even without a leader, because either one is elected soon or the majority is lost. */
   canReplace(isKnown: boolean): boolean {
-    const { members, returning } = this.#parts
+    const { members, returning } = this.#deps
     return !members.isJoining && returning.canReplace(isKnown)
   }
 
   isRemoved(): boolean {
-    return this.#parts.leader() === null && this.#isUnwanted
+    return this.#deps.leader() === null && this.#isUnwanted
   }
 
   /** A removed peer never gets the last entry of its removal, so its log may name it as an outgoing voter forever. */
@@ -110,7 +110,7 @@ export class LogMembers implements EngineMembers {
   }
 
   remembersVoters(): boolean {
-    return this.#parts.host.replacedBy === undefined && this.#named.since.index === 0
+    return this.#deps.host.replacedBy === undefined && this.#named.since.index === 0
   }
 
   hasVote(peer: PeerId, storageId: string): boolean {
@@ -119,6 +119,6 @@ export class LogMembers implements EngineMembers {
   }
 
   isOutdated(peer: PeerId, storageId: string): boolean {
-    return isOtherDisk(this.#parts.raft.raft, peer, storageId)
+    return isOtherDisk(this.#deps.raft.raft, peer, storageId)
   }
 }

@@ -5,7 +5,7 @@
 import { isMandateError, MandateError } from '../../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
-import { changeObstacle, hasCaughtUp, isAnswering } from '../../protocols/raft/members.ts'
+import { changeBlocker, hasCaughtUp, isAnswering } from '../../protocols/raft/members.ts'
 import { heartbeatIntervalMs, membersOf } from '../../protocols/raft/state.ts'
 import type { Members } from '../../protocols/raft/types.ts'
 import type { ClusterMembers } from '../wire/messages.ts'
@@ -21,7 +21,7 @@ const VOTERS_MAX = 63
 /** Limits the size of the peers' ids and addresses, because handshakes carry them. */
 const TEXT_MAX = 8 * 1024
 /** How often a peer that was started with a new list reports it to the leader. */
-const TELL_MS = 1000
+const REPORT_MS = 1000
 
 export interface MembersRequest {
   /** The addresses of the peers to add, by id. */
@@ -33,7 +33,7 @@ export class MemberChanges {
   readonly #options: Pick<PeerOptions, 'peers' | 'listed' | 'wantedVoters'>
   readonly #first: readonly PeerId[]
   readonly #raft: RaftRunner
-  #toldAt = -Infinity
+  #reportedAt = -Infinity
   /** The peer lists that other peers were started with, where they differ from the one in the log. */
   readonly #lists = new Map<PeerId, Readonly<Record<PeerId, string>>>()
   /** Peers that this process has seen an operator add. Once removed, a list that names one does not bring it back. */
@@ -114,7 +114,7 @@ export class MemberChanges {
     return membersOf(this.#raft.raft).list ?? this.#first
   }
 
-  #noteAdded(): void {
+  #recordAdded(): void {
     const { wanted = {} } = membersOf(this.#raft.raft)
     for (const peer of Object.keys(wanted)) if (!this.#list.includes(peer)) this.#addedByCommand.add(peer)
   }
@@ -127,10 +127,10 @@ export class MemberChanges {
 
   /** Reports this process's peer list to the leader, until the log has that list. */
   tellLeader(leader: PeerId, sender: PiggybackSender, now: number): void {
-    this.#noteAdded()
+    this.#recordAdded()
     const peers = this.#newList
-    if (peers === undefined || now - this.#toldAt < TELL_MS) return
-    this.#toldAt = now
+    if (peers === undefined || now - this.#reportedAt < REPORT_MS) return
+    this.#reportedAt = now
     sender.send(leader, { kind: 'started-with', peers })
   }
 
@@ -142,7 +142,7 @@ export class MemberChanges {
 
   /** Adopts a new list once most voters were started with it, even if this peer was not. */
   adoptList(): void {
-    this.#noteAdded()
+    this.#recordAdded()
     const { raft } = this.#raft
     const { voters } = membersOf(raft)
     const others = voters.filter((peer) => peer !== raft.self).map((peer) => this.#lists.get(peer))
@@ -222,8 +222,7 @@ export class MemberChanges {
   }
 
   #change(members: Members): void {
-    if (changeObstacle(this.#raft.raft, members) === null)
-      this.#raft.feed({ type: 'change-members', members })
+    if (changeBlocker(this.#raft.raft, members) === null) this.#raft.feed({ type: 'change-members', members })
   }
 }
 

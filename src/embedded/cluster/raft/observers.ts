@@ -58,13 +58,13 @@ export class Observers {
   applied(event: RegistryEvent): void {
     if (event.type !== 'granted' && event.type !== 'freed' && event.type !== 'proclaimed') return
     for (const observer of this.#byElection.get(event.election) ?? []) {
-      if (observer.state === 'following') this.#tell(observer)
+      if (observer.state === 'following') this.#send(observer)
     }
   }
 
   /** Called when a snapshot has replaced the applied state. */
   restored(): void {
-    for (const observer of this.#all()) if (observer.state === 'following') this.#tell(observer)
+    for (const observer of this.#all()) if (observer.state === 'following') this.#send(observer)
   }
 
   /** Called when no leader has been known for longer than an election takes, so the last states may be stale. */
@@ -86,7 +86,7 @@ export class Observers {
       if (observer.state !== 'stale' || !this.#follows(observer)) return
       if (ok) {
         observer.state = 'following'
-        this.#tell(observer)
+        this.#send(observer)
         return
       }
       this.#lose(observer, 'no quorum of peers answered')
@@ -100,7 +100,7 @@ export class Observers {
     observer.link.send({ type: 'observed', id: observer.id, state: { is: 'unknown', reason } })
   }
 
-  #tell(observer: Observer): void {
+  #send(observer: Observer): void {
     observer.toldUnknown = false
     observer.link.send({
       type: 'observed',

@@ -361,15 +361,15 @@ describe('three peers', () => {
     world = raftWorld({ peers: ['a'], logBytesMax: 40 })
     await world.start()
     const session = world.session('a', 'a')
-    const told = () => world.failures.filter(({ during }) => during === 'looking at the size of the log')
+    const reported = () => world.failures.filter(({ during }) => during === 'looking at the size of the log')
     let won = 0
-    while (told().length === 0) {
+    while (reported().length === 0) {
       const a = campaign(session, `job-${won}`)
       await world.until(led(a), 'a leads')
       won += 1
     }
     expect(won).toBeGreaterThan(1)
-    expect(told()).toMatchObject([{ error: { code: 'LIMIT_EXCEEDED', details: { max: 40 } } }])
+    expect(reported()).toMatchObject([{ error: { code: 'LIMIT_EXCEEDED', details: { max: 40 } } }])
   })
 
   it('never let a cancelled campaign win later', async () => {

@@ -11,7 +11,7 @@ import { isOtherDisk } from '../../protocols/raft/members.ts'
 import { withdrawalsOf } from '../../protocols/support/voter.ts'
 import { createRegistry } from '../../protocols/registry/registry.ts'
 import { startEmbeddedPeer, type EmbeddedPeer } from '../peer/embedded-peer.ts'
-import type { Leaderships } from '../wire/founding.ts'
+import type { Leaderships } from '../wire/generation.ts'
 import type { GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
 import type { EngineHost, PeerEngine } from '../peer/peer-engine.ts'
 import type { PeerOptions } from '../peer/peer-options.ts'
@@ -129,7 +129,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     )
     this.#changes = new MemberChanges(options, voters, this.#raft)
     this.#roster = roster && new RosterMember(options, { host, roster, raft: this.#raft })
-    const parts = {
+    const deps = {
       host,
       members,
       raft: this.#raft,
@@ -142,16 +142,16 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
       leader: () => this.#leader,
       arbiter: () => this.#duties.arbiter,
     }
-    this.#clients = new ClientService(options, parts)
+    this.#clients = new ClientService(options, deps)
     this.gateway = this.#clients.gateway
     this.#machine.listeners.push(this.#stepTime, this.gateway, this.#clients)
-    this.#duties = new LeaderDuties(options, { ...parts, gateway: this.gateway, logLimit: this.#logLimit })
-    this.#snapshots = new SnapshotExchange(options, parts)
+    this.#duties = new LeaderDuties(options, { ...deps, gateway: this.gateway, logLimit: this.#logLimit })
+    this.#snapshots = new SnapshotExchange(options, deps)
     this.#returning = new ReturningMembers(
       { self, peers: options.peers, host, registry, raft: this.#raft },
       this.#now,
     )
-    this.members = new LogMembers(options, { ...parts, returning: this.#returning, first: voters })
+    this.members = new LogMembers(options, { ...deps, returning: this.#returning, first: voters })
     this.#compaction = new Compaction({
       storage: options.storage,
       logBytesMax: options.logBytesMax,

@@ -41,7 +41,7 @@ export interface RaftCallbacks {
   refused(from: PeerId, error: unknown): void
 }
 
-interface RaftParts {
+interface RaftDeps {
   readonly machine: StateMachine
   readonly host: Pick<
     EngineHost<never, never>,
@@ -56,12 +56,12 @@ export class RaftRunner {
   readonly raft: Raft<Command>
   readonly #inputs: RaftInput<Command>[] = []
   readonly #options: PeerOptions
-  readonly #parts: RaftParts
+  readonly #deps: RaftDeps
   readonly #on: RaftCallbacks
 
-  constructor(options: PeerOptions, recovered: Recovered<Command>, parts: RaftParts, on: RaftCallbacks) {
+  constructor(options: PeerOptions, recovered: Recovered<Command>, deps: RaftDeps, on: RaftCallbacks) {
     const { heartbeatMs, electionTimeoutMs } = options.timing
-    const { host, voters, tuning } = parts
+    const { host, voters, tuning } = deps
     const raftOptions = {
       self: options.self,
       // A peer that replaces a member's lost data directory starts without voters, and learns them from the log.
@@ -77,7 +77,7 @@ export class RaftRunner {
     }
     this.raft = createRaft(raftOptions, recovered)
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
     this.#on = on
   }
 
@@ -95,7 +95,7 @@ export class RaftRunner {
   /** The first leader of a cluster does not wait for an election timeout, because no other leader can exist. */
   campaignAsFounder(): void {
     const { self } = this.#options
-    const { host, machine, voters } = this.#parts
+    const { host, machine, voters } = this.#deps
     if (host.founder !== self || leaderOf(this.raft) !== null || machine.appliedIndex > 0) return
     // The votes may take longer than a heartbeat, and a new term would discard them.
     if (this.raft.role.name === 'candidate') return
@@ -156,11 +156,11 @@ export class RaftRunner {
     switch (effect.type) {
       case 'send': {
         const send = (): void => {
-          this.#parts.tuning?.sent(effect.to, effect.message, this.#now)
+          this.#deps.tuning?.sent(effect.to, effect.message, this.#now)
           this.#on.send(effect.to, effect.message, laneOf(effect.message))
         }
         if (effect.after === undefined) send()
-        else this.#parts.host.disk.gate('raft', effect.after, send)
+        else this.#deps.host.disk.gate('raft', effect.after, send)
         return
       }
       case 'persist': {
@@ -170,7 +170,7 @@ export class RaftRunner {
           records.push({ type: 'snapshot', ...effect.snapshot, state: this.#on.receivedSnapshot() })
         if (effect.entries !== undefined) records.push({ type: 'entries', entries: effect.entries })
         const { sequence } = effect
-        this.#parts.host.disk.write('raft', sequence, records, () =>
+        this.#deps.host.disk.write('raft', sequence, records, () =>
           this.feed({ type: 'persisted', sequence }),
         )
         return
@@ -179,10 +179,10 @@ export class RaftRunner {
         this.#arm(effect.timer, between(this.#options.random, effect.minMs, effect.maxMs))
         return
       case 'cancel-timer':
-        this.#parts.host.timers.cancel(effect.timer)
+        this.#deps.host.timers.cancel(effect.timer)
         return
       case 'commit':
-        this.#parts.machine.committed(effect.entries)
+        this.#deps.machine.committed(effect.entries)
         return
       case 'restore':
         this.#on.restore(effect.base)
@@ -219,19 +219,19 @@ export class RaftRunner {
 
   #arm(timer: RaftTimer, delayMs: number): void {
     const fire = (): void =>
-      this.#parts.host.enqueue(() => {
+      this.#deps.host.enqueue(() => {
         if (timer === 'heartbeat') this.#tune()
         this.feed({ type: 'timer', timer })
         if (timer === 'heartbeat') this.#on.heartbeatLeaves()
       })
     if (timer !== 'election' && timer !== 'succession') {
-      this.#parts.host.timers.set(timer, delayMs, fire)
+      this.#deps.host.timers.set(timer, delayMs, fire)
       return
     }
-    this.#parts.host.timers.setAccusation(timer, delayMs, (lateMs) => {
-      const graceMs = this.#parts.tuning?.graceMs(lateMs) ?? 0
+    this.#deps.host.timers.setAccusation(timer, delayMs, (lateMs) => {
+      const graceMs = this.#deps.tuning?.graceMs(lateMs) ?? 0
       // Grant the grace period only once, or a process that is always late would never suspect a leader.
-      if (graceMs > 0) this.#parts.host.timers.setAccusation(timer, graceMs, fire)
+      if (graceMs > 0) this.#deps.host.timers.setAccusation(timer, graceMs, fire)
       else fire()
     })
   }
@@ -246,13 +246,13 @@ export class RaftRunner {
   #tune(): void {
     const { role } = this.raft
     if (role.name !== 'leader') return
-    const tuning = this.#parts.tuning?.next(role.round + 1, this.#now) ?? null
+    const tuning = this.#deps.tuning?.next(role.round + 1, this.#now) ?? null
     if (tuning !== null) this.feed({ type: 'tuning', tuning })
   }
 
   /** Called before Raft handles the message, because a heartbeat decides how long Raft waits for the next one. */
   #measure(from: PeerId, message: RaftMessage<Command>): void {
-    const { tuning } = this.#parts
+    const { tuning } = this.#deps
     if (tuning === null || message.term !== this.raft.term) return
     if (message.type === 'heartbeat-reply') tuning.answered(from, message.round, this.#now)
     if (message.type === 'heartbeat' && from === leaderOf(this.raft))

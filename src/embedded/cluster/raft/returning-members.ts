@@ -4,7 +4,7 @@
  * log names it (`protocols/raft/members.ts`).
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
-import { admission, changeObstacle, isJoining, isRemoved } from '../../protocols/raft/members.ts'
+import { admission, changeBlocker, isJoining, isRemoved } from '../../protocols/raft/members.ts'
 import { membersOf } from '../../protocols/raft/state.ts'
 import type { RaftMessage } from '../../protocols/raft/types.ts'
 import type { Registry } from '../../protocols/registry/registry.ts'
@@ -33,7 +33,7 @@ const NOT_LET_IN =
 const REPLACED =
   'its directory is no longer valid, because the peer was removed, or ran with another directory'
 
-interface ReturningMembersParts {
+interface ReturningMembersDeps {
   readonly self: PeerId
   readonly peers: Readonly<Record<PeerId, string>>
   readonly host: Pick<
@@ -45,30 +45,30 @@ interface ReturningMembersParts {
 }
 
 export class ReturningMembers {
-  readonly #parts: ReturningMembersParts
+  readonly #deps: ReturningMembersDeps
   readonly #waiting = new Map<PeerId, Waiting>()
   /** When this peer last knew a leader. */
   #ledAt: number
 
-  constructor(parts: ReturningMembersParts, now: number) {
-    this.#parts = parts
+  constructor(deps: ReturningMembersDeps, now: number) {
+    this.#deps = deps
     this.#ledAt = now
   }
 
   /** Asks to be readmitted if this peer does not vote yet. Asks the leader, or all peers if `leader` is null. */
   ask(leader: PeerId | null, now: number): void {
-    const { self, peers, host } = this.#parts
+    const { self, peers, host } = this.#deps
     const { replacedBy: storageId } = host
-    if (isRemoved(this.#parts.raft.raft)) return host.startOver?.(REPLACED)
+    if (isRemoved(this.#deps.raft.raft)) return host.startOver?.(REPLACED)
     if (leader !== null) this.#ledAt = now
-    const { electionTimeoutMs } = this.#parts.raft.raft.options
+    const { electionTimeoutMs } = this.#deps.raft.raft.options
     const isStuck = now - this.#ledAt >= Math.max(STUCK_MS, STUCK_ELECTIONS * electionTimeoutMs[1])
     if (storageId === undefined || this.isReplaced(self, storageId)) {
       if (isStuck) host.leaderless?.()
       return
     }
     // A removed peer keeps its log, because with an empty data directory it could bootstrap a second cluster.
-    const { wanted = { [self]: '' } } = membersOf(this.#parts.raft.raft)
+    const { wanted = { [self]: '' } } = membersOf(this.#deps.raft.raft)
     if (isStuck && wanted[self] !== undefined) return host.startOver?.(NOT_LET_IN)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
       if (peer !== self) host.transport.send(peer, { kind: 'join', storageId }, 'urgent')
@@ -79,7 +79,7 @@ export class ReturningMembers {
    * That happens when a replaced directory comes back, for example on a volume that failed to mount earlier.
    */
   leaveIfReplaced(message: RaftMessage<Command>): boolean {
-    const { host, raft } = this.#parts
+    const { host, raft } = this.#deps
     if (!('disk' in message) || message.disk === undefined || message.disk === host.storageId) return false
     if (isJoining(raft.raft) || message.term < raft.raft.term) return false
     host.startOver?.(REPLACED)
@@ -88,7 +88,7 @@ export class ReturningMembers {
 
   /** Whether this data directory has replaced the peer's lost one as a voter. False until the joint change is over. */
   isReplaced(peer: PeerId, storageId: string): boolean {
-    const { voters, outgoing, disks } = membersOf(this.#parts.raft.raft)
+    const { voters, outgoing, disks } = membersOf(this.#deps.raft.raft)
     return voters.includes(peer) && outgoing?.includes(peer) !== false && disks?.[peer] === storageId
   }
 
@@ -104,7 +104,7 @@ export class ReturningMembers {
 
   /** Takes the next step towards readmitting a waiting peer. Called in each turn of the leader. */
   letIn(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
-    const { raft } = this.#parts
+    const { raft } = this.#deps
     for (const [peer, { storageId, since }] of this.#waiting) {
       const members = admission(raft.raft, peer, storageId)
       const { wanted = { [peer]: '' }, voters } = membersOf(raft.raft)
@@ -114,7 +114,7 @@ export class ReturningMembers {
         continue
       }
       if (now - since < EXPIRY_LEASES * this.#longestDeadLeaseMs(peer)) continue
-      if (changeObstacle(raft.raft, members) !== null) continue
+      if (changeBlocker(raft.raft, members) !== null) continue
       // Let overdue sessions expire first, or a peer that keeps losing its data would keep a dead leader in office.
       if (arbiter.silentSessions(now).some(isOverdue)) return
       raft.feed({ type: 'change-members', members })
@@ -124,7 +124,7 @@ export class ReturningMembers {
 
   /** The longest lease of sessions from an earlier process of `peer`, or 0 if all of them have ended. */
   #longestDeadLeaseMs(peer: PeerId): number {
-    const { host, registry } = this.#parts
+    const { host, registry } = this.#deps
     let longestMs = 0
     for (const { host: process, leaseMs } of registry.sessions.values())
       if (process?.peer === peer && host.contacts.isDead(process)) longestMs = Math.max(longestMs, leaseMs)
@@ -137,7 +137,7 @@ export class ReturningMembers {
    * member, because those that knew it may have lost their data.
    */
   canReplace(isKnown: boolean): boolean {
-    const { host, raft } = this.#parts
+    const { host, raft } = this.#deps
     return membersOf(raft.raft).since.index > 0 || (isKnown && host.allKnowSnapshots())
   }
 }

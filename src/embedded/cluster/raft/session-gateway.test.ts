@@ -5,7 +5,7 @@ import { SessionGateway } from './session-gateway.ts'
 
 it('a session that changes its gateway gets its state only after a linearizable read', () => {
   const registry = createRegistry({ tokenBase: 0n })
-  const told: string[] = []
+  const reported: string[] = []
   const configuration = { term: 0, index: 0, voters: ['a', 'b', 'c'] }
   let finishRead!: (ok: boolean) => void
   const gateway = new SessionGateway(
@@ -21,11 +21,11 @@ it('a session that changes its gateway gets its state only after a linearizable 
     },
   )
   const request = { session: 's', id: 's', leaseMs: 1_000, host: null }
-  const link = { host: null, send: ({ type }: { readonly type: string }) => void told.push(type) }
+  const link = { host: null, send: ({ type }: { readonly type: string }) => void reported.push(type) }
   gateway.fromHolder(link, { type: 'open', request, reattach: true })
-  expect(told).toEqual([])
+  expect(reported).toEqual([])
   // The gateway lagged behind: the log says that the session is open.
   for (const event of apply(registry, 1, { type: 'open', ...request })) gateway.applied(event)
   finishRead(true)
-  expect(told).toEqual(['opened'])
+  expect(reported).toEqual(['opened'])
 })

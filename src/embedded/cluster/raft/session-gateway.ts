@@ -132,14 +132,14 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     switch (event.type) {
       case 'session-opened':
         this.#answered(event.session, 'open')
-        this.#tellState(event.session)
+        this.#sendState(event.session)
         return
       case 'open-refused':
         this.#end(event.session, { code: event.code, message: event.message })
         return
       case 'session-reopened':
         this.#answered(event.session, 'reopen')
-        this.#tell(event.session, { type: 'reopened', session: event.session, epoch: event.epoch })
+        this.#send(event.session, { type: 'reopened', session: event.session, epoch: event.epoch })
         return
       case 'session-closed':
         this.#end(event.session, ENDS[event.reason])
@@ -149,16 +149,16 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
         // This may be a duplicate of an older batch, in which case the newer one must stay pending.
         const pending = this.#attached.get(session)?.pending.get('batch')
         if (pending?.type === 'batch' && pending.number <= number) this.#answered(session, 'batch')
-        this.#tell(session, { type: 'results', session, number, results })
+        this.#send(session, { type: 'results', session, number, results })
         return
       }
       case 'granted': {
         const { type, session, election, token } = event
-        this.#tell(session, { type, session, election, token })
+        this.#send(session, { type, session, election, token })
         return
       }
       case 'freed':
-        this.#tell(event.session, event)
+        this.#send(event.session, event)
         return
       case 'session-superseded':
       case 'proclaimed':
@@ -183,7 +183,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
       if (batch?.type === 'batch' && batch.number <= session.number) pending.delete('batch')
       const reopen = pending.get('reopen')
       if (reopen?.type === 'reopen' && reopen.epoch < session.epoch) pending.delete('reopen')
-      this.#tellState(key)
+      this.#sendState(key)
     }
     this.#closings.restored()
   }
@@ -198,7 +198,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     }
     // This session has no earlier state, so no event is too old for it.
     attached.synced = true
-    if (this.#registry.sessions.has(session)) this.#tellState(session)
+    if (this.#registry.sessions.has(session)) this.#sendState(session)
     else this.#propose(link, session, { type: 'open', request })
   }
 
@@ -212,7 +212,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
         return
       }
       attached.synced = true
-      if (this.#registry.sessions.has(session)) this.#tellState(session)
+      if (this.#registry.sessions.has(session)) this.#sendState(session)
       else this.#end(session, ENDS.expired)
     })
   }
@@ -247,17 +247,17 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
     this.#attached.get(session)?.pending.delete(type)
   }
 
-  #tell(session: SessionKey, message: GatewayMessage): void {
+  #send(session: SessionKey, message: GatewayMessage): void {
     const attached = this.#attached.get(session)
     if (attached?.synced === true) attached.link.send(message)
   }
 
-  #tellState(session: SessionKey): void {
+  #sendState(session: SessionKey): void {
     const state = sessionState(this.#registry, session)
     if (state === null) return
     const { configuration, areNamed } = this.#duties.members
     const { voters } = configuration
-    this.#tell(session, {
+    this.#send(session, {
       type: 'opened',
       session,
       scope: this.#options.cluster,

@@ -16,7 +16,7 @@ import {
 } from './snapshot-transfer.ts'
 import type { StateMachine } from './state-machine.ts'
 
-interface SnapshotExchangeParts {
+interface SnapshotExchangeDeps {
   readonly host: EngineHost<PeerMessage, GatewayMessage>
   readonly raft: RaftRunner
   readonly machine: StateMachine
@@ -26,13 +26,13 @@ interface SnapshotExchangeParts {
 export class SnapshotExchange {
   readonly received = new SnapshotReceiver()
   readonly #options: PeerOptions
-  readonly #parts: SnapshotExchangeParts
+  readonly #deps: SnapshotExchangeDeps
   readonly #snapshots: SnapshotSender
 
-  constructor(options: PeerOptions, parts: SnapshotExchangeParts) {
+  constructor(options: PeerOptions, deps: SnapshotExchangeDeps) {
     this.#options = options
-    this.#parts = parts
-    this.#snapshots = new SnapshotSender((to, message) => parts.host.transport.send(to, message, 'bulk'))
+    this.#deps = deps
+    this.#snapshots = new SnapshotSender((to, message) => deps.host.transport.send(to, message, 'bulk'))
   }
 
   fromPeer(from: PeerId, message: SnapshotPart | SnapshotPartReceived): void {
@@ -48,12 +48,12 @@ export class SnapshotExchange {
       // A later version may send more than this one knows.
       return this.#options.report({ during: `a snapshot from peer ${from}`, error })
     }
-    this.#parts.sender.send(from, { kind: 'snapshot-part-received', index, part })
+    this.#deps.sender.send(from, { kind: 'snapshot-part-received', index, part })
   }
 
   /** When all parts have arrived, the Raft core of the follower gets the snapshot. */
   #confirmed(to: PeerId, message: SnapshotPartReceived): void {
-    const { host, raft } = this.#parts
+    const { host, raft } = this.#deps
     const base = this.#snapshots.received(to, message, this.#options.clock.monotonicMs())
     if (base === undefined || raft.raft.role.name !== 'leader') return
     const { term: lastTerm, ...covers } = base
@@ -64,7 +64,7 @@ export class SnapshotExchange {
 
   /** Starts the transfer, or repeats parts that may be lost. */
   send(to: PeerId): void {
-    const { host, raft, machine } = this.#parts
+    const { host, raft, machine } = this.#deps
     // Release 0.1.0 ends the connection on which it receives a snapshot. Such a peer catches up after its upgrade.
     if (host.isOldVersion?.(to) === true) return
     const { base: begin } = raft.raft.log

@@ -12,7 +12,7 @@ type VoterRequest = Extract<SupportMessage, { type: 'keepalive' | 'withdraw-requ
 /** A message from a voter. */
 export type VoterReply = Exclude<SupportMessage, VoterRequest>
 
-interface VoterParts {
+interface VoterDeps {
   readonly members: Members
   readonly clock: Clock
   readonly host: Pick<EngineHost<never, never>, 'disk' | 'timers' | 'enqueue'>
@@ -36,16 +36,16 @@ export class VoterRunner {
    * session by former voters, and this voter must not support that session again.
    */
   hasStarted = false
-  readonly #parts: VoterParts
+  readonly #deps: VoterDeps
 
-  constructor(options: VoterOptions, parts: VoterParts) {
+  constructor(options: VoterOptions, deps: VoterDeps) {
     this.voter = createVoter(options)
-    this.#parts = parts
+    this.#deps = deps
   }
 
-  step(input: VoterInput, isPatient = false): void {
-    const now = this.#parts.clock.monotonicMs()
-    for (const effect of stepVoter(this.voter, input, now)) this.#execute(effect, isPatient)
+  step(input: VoterInput, mayDelayAck = false): void {
+    const now = this.#deps.clock.monotonicMs()
+    for (const effect of stepVoter(this.voter, input, now)) this.#execute(effect, mayDelayAck)
   }
 
   /** A snapshot has replaced the log up to `index`. These sessions are open, and all others have ended. */
@@ -63,17 +63,17 @@ export class VoterRunner {
   received(from: PeerId, message: SupportMessage): void {
     switch (message.type) {
       case 'keepalive':
-        if (!this.hasStarted || this.#parts.members.isJoining) return
+        if (!this.hasStarted || this.#deps.members.isJoining) return
         this.step({ type: 'keepalive', from, keepalive: message, ...this.#named() }, message.patient)
         return
       case 'withdraw-request':
-        if (this.#parts.members.isJoining) return
+        if (this.#deps.members.isJoining) return
         this.step({ type: 'withdraw-request', from, request: message })
         return
       case 'keepalive-ack':
       case 'keepalive-refusal':
       case 'withdraw-answer':
-        this.#parts.replied(message)
+        this.#deps.replied(message)
         return
       default:
         message satisfies never
@@ -82,24 +82,24 @@ export class VoterRunner {
 
   /** Sends to learners as well as voters, so that they support the session as soon as they are promoted. */
   toEveryMember(message: VoterRequest): void {
-    const { members, skipsLearners = false } = this.#parts
+    const { members, skipsLearners = false } = this.#deps
     for (const member of skipsLearners ? members.voters : members.all) {
       if (member === this.voter.self) this.received(member, message)
-      else this.#parts.sender.send(member, { kind: 'support', message })
+      else this.#deps.sender.send(member, { kind: 'support', message })
     }
   }
 
   /** Returns the configuration to put in an acknowledgement, which is none until the log names the members. */
   #named(): Pick<Extract<VoterInput, { type: 'keepalive' }>, 'configuration'> {
-    const { changedMs, configuration, areNamed } = this.#parts.members
+    const { changedMs, configuration, areNamed } = this.#deps.members
     return changedMs === undefined && !areNamed ? {} : { configuration }
   }
 
-  #execute(effect: VoterEffect, isPatient: boolean): void {
-    const { host, sender } = this.#parts
+  #execute(effect: VoterEffect, mayDelayAck: boolean): void {
+    const { host, sender } = this.#deps
     switch (effect.type) {
       case 'send': {
-        const send = (): void => this.#reply(effect.to, effect.message, isPatient)
+        const send = (): void => this.#reply(effect.to, effect.message, mayDelayAck)
         if (effect.after === undefined) send()
         else host.disk.gate('support', effect.after, send)
         return
@@ -119,17 +119,17 @@ export class VoterRunner {
   }
 
   /** A delayed acknowledgement is harmless, so it may wait for the next message. A refusal is sent at once. */
-  #reply(to: PeerId, message: VoterReply, isPatient: boolean): void {
-    const { host, sender, replied } = this.#parts
+  #reply(to: PeerId, message: VoterReply, mayDelayAck: boolean): void {
+    const { host, sender, replied } = this.#deps
     if (to === this.voter.self) host.enqueue(() => replied(message))
-    else if (isPatient && message.type === 'keepalive-ack')
+    else if (mayDelayAck && message.type === 'keepalive-ack')
       sender.sendLazily(to, { kind: 'support', message }, message.session)
     else sender.send(to, { kind: 'support', message })
   }
 
   /** The voter may withdraw when it wakes, so the timer first reads any keepalives that are waiting in sockets. */
   #wakeAt(at: number): void {
-    const { host, clock } = this.#parts
+    const { host, clock } = this.#deps
     host.timers.setAccusation('support', Math.max(0, at - clock.monotonicMs()), () =>
       host.enqueue(() => this.step({ type: 'wake' })),
     )

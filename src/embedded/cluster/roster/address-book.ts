@@ -24,9 +24,9 @@ export class AddressBook {
 
   /** The replica has answered at this address. */
   met(peer: PeerId, address: string): void {
-    const isNews = this.#met.get(peer)?.address !== address
+    const isNew = this.#met.get(peer)?.address !== address
     this.#met.set(peer, { address, at: this.#clock.monotonicMs() })
-    if (isNews) this.onChange?.()
+    if (isNew) this.onChange?.()
   }
 
   /** Another replica has named this address, which may be outdated. */

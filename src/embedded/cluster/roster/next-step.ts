@@ -8,7 +8,7 @@ const STAYING_MAX = 20
 /** Includes members that are stopping. The roster has to fit into a handshake. */
 const MEMBERS_MAX = 32
 
-export function hasRoom(members: readonly Pick<RosterEntry, 'isStopping'>[]): boolean {
+export function hasCapacity(members: readonly Pick<RosterEntry, 'isStopping'>[]): boolean {
   return members.length < MEMBERS_MAX && members.filter((each) => !each.isStopping).length < STAYING_MAX
 }
 

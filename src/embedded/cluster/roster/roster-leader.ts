@@ -1,7 +1,7 @@
 /** While this peer leads a discovered cluster, it writes what the replicas announce to the log, and moves the votes. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { lastIndex } from '../../protocols/raft/log.ts'
-import { changeObstacle, isOtherDisk } from '../../protocols/raft/members.ts'
+import { changeBlocker, isOtherDisk } from '../../protocols/raft/members.ts'
 import { heartbeatIntervalMs, membersOf } from '../../protocols/raft/state.ts'
 import type { Handover, Members, RosterEntry } from '../../protocols/raft/types.ts'
 import type { PeerContacts } from '../peer/peer-contacts.ts'
@@ -10,9 +10,9 @@ import type { RaftRunner } from '../raft/raft-runner.ts'
 import { DEAD_AFTER_MS } from '../raft/replacement.ts'
 import type { Announcement } from '../wire/messages.ts'
 import type { AddressBook } from './address-book.ts'
-import { hasRoom, isAnswering, isRemovable, isSameSet, nextStep, type Health } from './next-step.ts'
+import { hasCapacity, isAnswering, isRemovable, isSameSet, nextStep, type Health } from './next-step.ts'
 
-interface RosterLeaderParts {
+interface RosterLeaderDeps {
   readonly raft: RaftRunner
   readonly contacts: Pick<PeerContacts, 'isUp'>
   readonly book: AddressBook
@@ -22,29 +22,29 @@ interface RosterLeaderParts {
 }
 
 export class RosterLeader {
-  readonly #parts: RosterLeaderParts
+  readonly #deps: RosterLeaderDeps
   /** Replicas repeat their announcements until the log agrees, so old ones are dropped. */
   readonly #announced = new Map<PeerId, Announcement & { readonly at: number }>()
   /** Since when a change of voters has been due. */
   #dueSince: number | undefined
 
-  constructor(parts: RosterLeaderParts) {
-    this.#parts = parts
+  constructor(deps: RosterLeaderDeps) {
+    this.#deps = deps
   }
 
   announced(peer: PeerId, announcement: Announcement, now: number): void {
-    if (announcement.isJoining || !isOtherDisk(this.#parts.raft.raft, peer, announcement.disk))
+    if (announcement.isJoining || !isOtherDisk(this.#deps.raft.raft, peer, announcement.disk))
       this.#announced.set(peer, { ...announcement, at: now })
   }
 
   /** Takes the next step if Raft allows it. Returns false if nothing is left to do. */
   advance(silentSessions: () => readonly SilentSession[], now: number): boolean {
-    const { raft } = this.#parts.raft
+    const { raft } = this.#deps.raft
     const { voters, outgoing, roster, since } = membersOf(raft)
     if (outgoing !== undefined || since.index > raft.commitIndex) return true
     for (const [peer, { at }] of this.#announced)
       if (now - at > raft.options.electionTimeoutMs[1]) this.#announced.delete(peer)
-    const health = new Map(this.#parts.replicas().map((each) => [each.id, this.#healthOf(each)]))
+    const health = new Map(this.#deps.replicas().map((each) => [each.id, this.#healthOf(each)]))
     if (this.#hasOlderRelease(health)) return false
     const healthOf = (peer: PeerId): Health => health.get(peer) ?? 'behind'
     const { replicas, disks } = this.#nextReplicas(healthOf)
@@ -69,7 +69,7 @@ export class RosterLeader {
         return true
       case 'transfer':
         if (isOutdated) change(voters)
-        else this.#parts.raft.feed({ type: 'transfer', to: step.to })
+        else this.#deps.raft.feed({ type: 'transfer', to: step.to })
         return true
       case 'prepare':
         if (!isSameSet(step.voters, handover?.voters ?? []))
@@ -90,7 +90,7 @@ export class RosterLeader {
 
   /** Whether a member runs a release without rosters, which could not reach the replicas that a change names. */
   #hasOlderRelease(health: ReadonlyMap<PeerId, Health>): boolean {
-    const { raft, book, contacts } = this.#parts
+    const { raft, book, contacts } = this.#deps
     return [...health].some(
       ([peer, state]) =>
         peer !== raft.raft.self && isAnswering(state) && contacts.isUp(peer) && !book.knowsRosters(peer),
@@ -102,10 +102,10 @@ export class RosterLeader {
     replicas: RosterEntry[]
     disks: Record<PeerId, string>
   } {
-    const { raft, contacts, peers } = this.#parts
+    const { raft, contacts, peers } = this.#deps
     const members = membersOf(raft.raft)
     const disks = { ...members.disks }
-    const present = this.#parts.replicas()
+    const present = this.#deps.replicas()
     const replicas = present.flatMap((entry) => {
       const { id } = entry
       const health = healthOf(id)
@@ -115,20 +115,26 @@ export class RosterLeader {
       const address = (isReached ? peers[id] : undefined) ?? entry.address
       return { ...entry, ...this.#announced.get(id)?.wish, address }
     })
-    for (const [id, { wish, disk, isJoining }] of this.#announced) {
+    for (const [id, { wish: settings, disk, isJoining }] of this.#announced) {
       const address = peers[id]
       // An id joins again only after its removal is committed, because its earlier promises count until then.
       const isNew = isJoining && !present.some((each) => each.id === id)
-      if (!isNew || wish.isStopping || address === undefined || !contacts.isUp(id) || !hasRoom(replicas))
+      if (
+        !isNew ||
+        settings.isStopping ||
+        address === undefined ||
+        !contacts.isUp(id) ||
+        !hasCapacity(replicas)
+      )
         continue
-      replicas.push({ id, address, ...wish })
+      replicas.push({ id, address, ...settings })
       disks[id] = disk
     }
     return { replicas, disks }
   }
 
   #healthOf({ id, hasDisk }: RosterEntry): Health {
-    const { raft } = this.#parts.raft
+    const { raft } = this.#deps.raft
     const progress = raft.role.name === 'leader' ? raft.role.progress.get(id) : undefined
     if (progress === undefined) return 'current'
     const announced = this.#announced.get(id)
@@ -144,8 +150,8 @@ export class RosterLeader {
   }
 
   #change(members: Members): boolean {
-    const { raft } = this.#parts
-    if (changeObstacle(raft.raft, members) !== null) return false
+    const { raft } = this.#deps
+    if (changeBlocker(raft.raft, members) !== null) return false
     raft.feed({ type: 'change-members', members })
     return true
   }

@@ -16,16 +16,16 @@ import type { RaftRunner } from '../raft/raft-runner.ts'
 import type { KnownMembers } from '../wire/discovery-messages.ts'
 import type { Announcement, ClusterMembers, PeerMessage } from '../wire/messages.ts'
 import { replaceAll } from './address-book.ts'
-import { hasRoom } from './next-step.ts'
+import { hasCapacity } from './next-step.ts'
 import { agrees, RosterLeader } from './roster-leader.ts'
-import type { RosterOptions, Standing } from './roster-options.ts'
+import type { RosterOptions, MemberStatus } from './roster-options.ts'
 
 /** How many maximum election timeouts a stopping replica waits for a leader. */
 const LEADERLESS_TIMEOUTS = 3
 /** Replicas that are waiting for room on the roster join within this time. */
-const ROOM_NOTICED_MS = 5000
+const CAPACITY_NOTICED_MS = 5000
 
-interface RosterMemberParts {
+interface RosterMemberDeps {
   readonly host: EngineHost<PeerMessage, never>
   readonly raft: RaftRunner
   readonly roster: RosterOptions
@@ -36,9 +36,9 @@ export function chosenByLeader(): MandateError<'UNSUPPORTED'> {
   return new MandateError('UNSUPPORTED', message, { feature: 'members' })
 }
 
-export class RosterMember implements Standing {
+export class RosterMember implements MemberStatus {
   readonly #options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>
-  readonly #parts: RosterMemberParts
+  readonly #deps: RosterMemberDeps
   /** The members whose process has ended, with the storage id that it had. */
   readonly #ended = new Map<PeerId, string>()
   #leading: RosterLeader | undefined
@@ -49,13 +49,13 @@ export class RosterMember implements Standing {
   /** When the roster last had no room. */
   #fullAt = -Infinity
 
-  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>, parts: RosterMemberParts) {
+  constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>, deps: RosterMemberDeps) {
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
     this.#ledAt = this.#now
     this.#link()
-    parts.roster.book.onChange = () => parts.host.enqueue(() => this.#link())
-    parts.roster.attach(this)
+    deps.roster.book.onChange = () => deps.host.enqueue(() => this.#link())
+    deps.roster.attach(this)
   }
 
   get #now(): number {
@@ -63,16 +63,16 @@ export class RosterMember implements Standing {
   }
 
   get #logged(): LoggedMembers {
-    return membersOf(this.#parts.raft.raft)
+    return membersOf(this.#deps.raft.raft)
   }
 
   /** The current roster. It is empty while this peer is joining, because the rosters in its log are then outdated. */
   get #replicas(): readonly RosterEntry[] {
-    if (isJoining(this.#parts.raft.raft)) return []
+    if (isJoining(this.#deps.raft.raft)) return []
     const logged = this.#logged
     if (logged.roster !== undefined) return logged.roster.replicas
     const ids = [...votersOf(logged), ...logged.learners]
-    return this.#parts.roster.founders.filter(({ id }) => ids.includes(id))
+    return this.#deps.roster.founders.filter(({ id }) => ids.includes(id))
   }
 
   #entryOf(peer: PeerId): RosterEntry | undefined {
@@ -85,7 +85,7 @@ export class RosterMember implements Standing {
     if (this.#entryOf(this.#options.self) === undefined) return undefined
     const { voters, outgoing, since } = this.#logged
     return {
-      version: { term: lastTerm(this.#parts.raft.raft.log), index: since.index },
+      version: { term: lastTerm(this.#deps.raft.raft.log), index: since.index },
       voters,
       ...(outgoing && { outgoing }),
       members: this.#replicas.map(({ id, storageId, address, hasDisk, isStopping }) => {
@@ -97,12 +97,12 @@ export class RosterMember implements Standing {
   }
 
   get hasLeader(): boolean {
-    return leaderOf(this.#parts.raft.raft) !== null
+    return leaderOf(this.#deps.raft.raft) !== null
   }
 
   /** The longest lease in force is the longest that a member asks for. */
   get leaseMaxMs(): number {
-    return Math.max(this.#parts.roster.wish().leaseMs, ...this.#replicas.map(({ leaseMs }) => leaseMs))
+    return Math.max(this.#deps.roster.wish().leaseMs, ...this.#replicas.map(({ leaseMs }) => leaseMs))
   }
 
   get isReleased(): boolean {
@@ -113,7 +113,7 @@ export class RosterMember implements Standing {
 
   get mayExit(): boolean {
     const { self, timing } = this.#options
-    const { host, roster } = this.#parts
+    const { host, roster } = this.#deps
     const own = this.#entryOf(self)
     const voters = votersOf(this.#logged)
     const others = voters.filter((peer) => peer !== self)
@@ -122,7 +122,7 @@ export class RosterMember implements Standing {
     if (this.#now - this.#ledAt > LEADERLESS_TIMEOUTS * timing.electionTimeoutMs[1]) return true
     if (this.#logged.roster === undefined)
       return others.some((peer) => host.contacts.isUp(peer) && !roster.book.knowsRosters(peer))
-    const othersMayJoin = this.#now - this.#fullAt < ROOM_NOTICED_MS
+    const othersMayJoin = this.#now - this.#fullAt < CAPACITY_NOTICED_MS
     const nobodyStays =
       !othersMayJoin && this.#replicas.every(({ id, isStopping }) => isStopping || this.#ended.has(id))
     return this.isReleased || (nobodyStays && this.shown.isCommitted)
@@ -133,14 +133,14 @@ export class RosterMember implements Standing {
     const wanted = (roster?.handover?.voters ?? voters).map(
       (id) => [id, this.#options.peers[id] ?? ''] as const,
     )
-    const isCommitted = outgoing === undefined && since.index <= this.#parts.raft.raft.commitIndex
+    const isCommitted = outgoing === undefined && since.index <= this.#deps.raft.raft.commitIndex
     const expect = Math.max(0, ...this.#replicas.map((each) => each.expect))
     return { voters, learners, wanted: Object.fromEntries(wanted), expect, isCommitted }
   }
 
   /** See `MemoField.quorums`. */
   get memoQuorums(): readonly (readonly PeerId[])[] | undefined {
-    if (isJoining(this.#parts.raft.raft)) return []
+    if (isJoining(this.#deps.raft.raft)) return []
     const { voters, outgoing, roster } = this.#logged
     if (roster === undefined) return undefined
     return [outgoing, voters, roster.handover?.voters].filter((set) => set !== undefined)
@@ -158,14 +158,14 @@ export class RosterMember implements Standing {
     this.#isDue = true
     this.#link()
     this.#copyMemos()
-    this.#parts.roster.changed()
+    this.#deps.roster.changed()
   }
 
   leaderChanged(leader: PeerId | null): void {
     const { self, peers } = this.#options
-    const { host, raft, roster } = this.#parts
-    const parts = { raft, peers, contacts: host.contacts, book: roster.book, replicas: () => this.#replicas }
-    this.#leading = leader === self ? new RosterLeader(parts) : undefined
+    const { host, raft, roster } = this.#deps
+    const deps = { raft, peers, contacts: host.contacts, book: roster.book, replicas: () => this.#replicas }
+    this.#leading = leader === self ? new RosterLeader(deps) : undefined
     this.#announce()
   }
 
@@ -186,10 +186,9 @@ export class RosterMember implements Standing {
   }
 
   everyHeartbeat(now: number): void {
-    if (isRemoved(this.#parts.raft.raft))
-      return this.#parts.host.startOver?.('it was removed from the cluster')
+    if (isRemoved(this.#deps.raft.raft)) return this.#deps.host.startOver?.('it was removed from the cluster')
     if (this.hasLeader) this.#ledAt = now
-    if (!hasRoom(this.#replicas)) this.#fullAt = now
+    if (!hasCapacity(this.#replicas)) this.#fullAt = now
     this.#isDue = true
     this.#link()
     this.#copyMemos()
@@ -204,16 +203,16 @@ export class RosterMember implements Standing {
   // ---- duties ---------------------------------------------------------------------------------------------------
 
   announce(): void {
-    this.#parts.host.enqueue(() => this.#announce())
+    this.#deps.host.enqueue(() => this.#announce())
   }
 
   #announce(): void {
     const { self, peers } = this.#options
-    const { host, raft, roster } = this.#parts
-    const wish = roster.wish()
+    const { host, raft, roster } = this.#deps
+    const settings = roster.wish()
     const copied = this.#copy?.isDone === true ? this.#copy.handover : null
-    if (copied === null && agrees(this.#entryOf(self), wish)) return
-    const announcement = { wish, copied, disk: host.storageId, isJoining: isJoining(raft.raft) }
+    if (copied === null && agrees(this.#entryOf(self), settings)) return
+    const announcement = { wish: settings, copied, disk: host.storageId, isJoining: isJoining(raft.raft) }
     const leader = leaderOf(raft.raft)
     if (leader === self) return this.announced(self, announcement)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
@@ -224,13 +223,13 @@ export class RosterMember implements Standing {
   /** Copies the existing memos to the next voters. Later ones need a majority of those anyway (`memoQuorums`). */
   #copyMemos(): void {
     const { voters, roster } = this.#logged
-    const isVoter = voters.includes(this.#options.self) && !isJoining(this.#parts.raft.raft)
+    const isVoter = voters.includes(this.#options.self) && !isJoining(this.#deps.raft.raft)
     const handover = isVoter ? roster?.handover : undefined
     if (handover?.id === this.#copy?.handover) return
     if (handover === undefined) return void (this.#copy = undefined)
     const copy = { handover: handover.id, isDone: false }
     this.#copy = copy
-    void this.#parts.roster.copyMemos(handover.voters).then((isDone) => {
+    void this.#deps.roster.copyMemos(handover.voters).then((isDone) => {
       copy.isDone = isDone
       if (isDone) this.announce()
       else if (this.#copy === copy) this.#copy = undefined
@@ -238,7 +237,7 @@ export class RosterMember implements Standing {
   }
 
   #link(): void {
-    const { host, roster } = this.#parts
+    const { host, roster } = this.#deps
     const replicas = this.#replicas
     const addresses = roster.book.addresses(replicas)
     host.followPeers?.(addresses)

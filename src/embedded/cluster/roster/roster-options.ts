@@ -2,7 +2,7 @@
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { RosterEntry } from '../../protocols/raft/types.ts'
 import type { KnownMembers } from '../wire/discovery-messages.ts'
-import type { Wish } from '../wire/messages.ts'
+import type { ReplicaSettings } from '../wire/messages.ts'
 import type { AddressBook } from './address-book.ts'
 
 export interface RosterOptions {
@@ -10,17 +10,17 @@ export interface RosterOptions {
   readonly founders: readonly RosterEntry[]
   readonly book: AddressBook
   /** What this replica wants the roster to say about it. */
-  wish(): Wish
+  wish(): ReplicaSettings
   /** Copies the memos of this peer. Resolves with true once a majority of `voters` has them. Never rejects. */
   copyMemos(voters: readonly PeerId[]): Promise<boolean>
   /** Called once, when the peer has read its log. */
-  attach(standing: Standing): void
+  attach(memberStatus: MemberStatus): void
   /** Called inside a turn, when the log names other members. */
   changed(): void
 }
 
 /** A peer's status in its cluster. The values are always current. */
-export interface Standing {
+export interface MemberStatus {
   /** The members according to the log. Undefined until the log has admitted this peer. */
   readonly members: KnownMembers | undefined
   readonly hasLeader: boolean

@@ -37,22 +37,22 @@ describe('isLoopback', () => {
 describe('cachedNames', () => {
   it('resolves once for many callers, keeps an answer that cannot be renewed, and follows a move', () => {
     const asked: Parameters<Lookup>[] = []
-    const names = cachedNames(sharedLookup((...question) => asked.push(question)))
-    const told: (string | undefined)[] = []
+    const names = cachedNames(sharedLookup((...request) => asked.push(request)))
+    const reported: (string | undefined)[] = []
     const answer = (error: Error | null, ip: string) => asked.shift()?.[1](error, [ip])
 
-    names.refresh('db', (problem) => told.push(problem))
-    names.refresh('db', (problem) => told.push(problem))
+    names.refresh('db', (problem) => reported.push(problem))
+    names.refresh('db', (problem) => reported.push(problem))
     expect(asked).toHaveLength(1)
     answer(new Error('DNS server is down'), '')
-    expect(told).toEqual(Array(2).fill('cannot resolve db: DNS server is down'))
+    expect(reported).toEqual(Array(2).fill('cannot resolve db: DNS server is down'))
     expect(names.ips('db')).toEqual([])
 
     names.refresh('db')
     answer(null, '10.0.0.1')
-    names.refresh('db', (problem) => told.push(problem))
+    names.refresh('db', (problem) => reported.push(problem))
     answer(new Error('DNS server is down'), '')
-    expect([told[2], names.ips('db')]).toEqual([undefined, ['10.0.0.1']])
+    expect([reported[2], names.ips('db')]).toEqual([undefined, ['10.0.0.1']])
 
     names.refresh('db')
     answer(null, '10.0.0.2')

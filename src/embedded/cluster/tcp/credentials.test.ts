@@ -8,7 +8,7 @@ import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import type { Connection } from '../../../seams/connector.ts'
 import { systemClock } from '../../../system/clock.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
-import { mayActAs, strangerProblem } from '../links/identity.ts'
+import { mayActAs, unknownPeerProblem } from '../links/identity.ts'
 import { credentialsOf, limitedKey } from './credentials.ts'
 import { tcpConnector } from './tcp-connector.ts'
 
@@ -30,12 +30,12 @@ async function meet(client: string, server: string, self?: string) {
   const clock = systemClock()
   const connectorOf = (content: string, id?: string) =>
     tcpConnector({ clock, credentials: credentialsOf({ secretFile: fileWith(content) }, id) })
-  let tell!: (end: Connection | string) => void
-  const accepted = new Promise<Connection | string>((resolve) => (tell = resolve))
+  let emit!: (end: Connection | string) => void
+  const accepted = new Promise<Connection | string>((resolve) => (emit = resolve))
   const listening = await connectorOf(server, 'b').listen('127.0.0.1:0', {
-    accepted: tell,
-    refused: (_, reason) => tell(reason),
-    failed: (error) => tell(String(error)),
+    accepted: emit,
+    refused: (_, reason) => emit(reason),
+    failed: (error) => emit(String(error)),
   })
   const dialled = new Promise<Connection | string>((resolve) => {
     const outcome = { connecting: () => undefined, connected: resolve, failed: resolve }
@@ -87,13 +87,13 @@ describe('a shared secret', () => {
 
   it('proves the id of a peer, and lets a client do everything except voting', async () => {
     const peer = identityOf((await meet(SECRET, SECRET, 'a')).there)
-    expect(strangerProblem(peer, 'a', 'a:1')).toBeUndefined()
-    expect(strangerProblem(peer, 'c', 'c:1')).toMatchObject({ kind: 'peer-identity' })
+    expect(unknownPeerProblem(peer, 'a', 'a:1')).toBeUndefined()
+    expect(unknownPeerProblem(peer, 'c', 'c:1')).toMatchObject({ kind: 'peer-identity' })
 
     const { here, there } = await meet(SECRET, SECRET)
-    expect(strangerProblem(identityOf(here), 'b', 'b:1')).toBeUndefined()
+    expect(unknownPeerProblem(identityOf(here), 'b', 'b:1')).toBeUndefined()
     expect(mayActAs(identityOf(there), 'operator')).toBe(true)
-    expect(strangerProblem(identityOf(there), '', 'b:1')).toBeDefined()
+    expect(unknownPeerProblem(identityOf(there), '', 'b:1')).toBeDefined()
   })
 
   it('is refused with the reason at both ends if it differs', async () => {
@@ -119,15 +119,15 @@ describe('a shared secret', () => {
     const file = fileWith(SECRET)
     const reports: string[] = []
     const credentials = credentialsOf({ secretFile: file }, 'b', ({ error }) => reports.push(error.message))
-    const shown = (): unknown => credentials?.client().pskCallback?.(null)
-    const before = shown()
+    const presented = (): unknown => credentials?.client().pskCallback?.(null)
+    const before = presented()
     const contents = ['short', 'shorter', SECRET, 'short']
     for (const content of contents) {
       writeFileSync(file, content)
-      expect([shown(), shown()]).toEqual([before, before])
+      expect([presented(), presented()]).toEqual([before, before])
     }
     rmSync(file)
-    expect([shown(), shown()]).toEqual([before, before])
+    expect([presented(), presented()]).toEqual([before, before])
     const problems = ['5 characters', '7 characters', '5 characters', 'ENOENT']
     expect(reports).toEqual(problems.map((problem) => expect.stringContaining(problem)))
   })
@@ -193,7 +193,7 @@ describe('a shared secret', () => {
 describe('a limited key', () => {
   it('lets its process do only what its role allows', async () => {
     const { here, there } = await meet(limitedKey(fileWith(SECRET), 'candidate', 'web-1'), SECRET)
-    expect(strangerProblem(identityOf(here), 'b', 'b:1')).toBeUndefined()
+    expect(unknownPeerProblem(identityOf(here), 'b', 'b:1')).toBeUndefined()
     const roles = (['observer', 'candidate', 'operator', 'peer'] as const).filter((role) =>
       mayActAs(identityOf(there), role),
     )

@@ -184,7 +184,7 @@ function sharedSecret(secretFile: string, self: string | undefined, report: Repo
   if (read().isLimited && self !== undefined) {
     throw unusable(secretFile, 'holds a limited key, which is for clients; give each peer the secret itself')
   }
-  const shownBy = new WeakMap<TLSSocket, KeyName>()
+  const keyNames = new WeakMap<TLSSocket, KeyName>()
   const cipher = { ...PROTOCOL, ciphers: 'TLS_AES_128_GCM_SHA256' }
   const client: ConnectionOptions = {
     ...cipher,
@@ -197,7 +197,7 @@ function sharedSecret(secretFile: string, self: string | undefined, report: Repo
     ...cipher,
     pskCallback(socket, identity) {
       const name = nameIn(identity)
-      if (name !== undefined) shownBy.set(socket, name)
+      if (name !== undefined) keyNames.set(socket, name)
       return name === undefined ? null : read().keyOf(name)
     },
   }
@@ -207,10 +207,10 @@ function sharedSecret(secretFile: string, self: string | undefined, report: Repo
     identityOf(socket, end) {
       // Only peers are dialled, and completing the handshake proves that the other end knows the secret.
       if (end === 'was dialled') return { name: 'a peer', role: 'peer', isPeer: () => true }
-      const shown = shownBy.get(socket)
+      const presented = keyNames.get(socket)
       // A resumed TLS session carries no identity.
-      if (shown === undefined) return 'it resumes an earlier session; connect without one'
-      return { name: shown.name, role: shown.role, isPeer: (id) => id === shown.name }
+      if (presented === undefined) return 'it resumes an earlier session; connect without one'
+      return { name: presented.name, role: presented.role, isPeer: (id) => id === presented.name }
     },
   }
 }

@@ -9,9 +9,9 @@ it('a client uses the last address while the DNS server is slow or down, but not
     clock,
     remembering((_host, done) => asked.push(done)),
   )
-  const told: unknown[] = []
+  const reported: unknown[] = []
   const ask = (afterMs: number, code: string | null, ...ips: string[]): void => {
-    lookup('db', (error, found) => told.push(error?.code ?? found[0]))
+    lookup('db', (error, found) => reported.push(error?.code ?? found[0]))
     clock.advance(afterMs)
     asked.shift()?.(code === null ? null : Object.assign(new Error(code), { code }), ips)
   }
@@ -21,7 +21,7 @@ it('a client uses the last address while the DNS server is slow or down, but not
   ask(5000, 'EAI_AGAIN')
   ask(0, 'ENOTFOUND')
   ask(5000, 'EAI_AGAIN')
-  expect(told).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.1', '10.0.0.2', 'ENOTFOUND', 'EAI_AGAIN'])
+  expect(reported).toEqual(['10.0.0.1', '10.0.0.1', '10.0.0.1', '10.0.0.2', 'ENOTFOUND', 'EAI_AGAIN'])
 })
 
 it('names that failed slowly are looked up one after the other, and others at once', async () => {

@@ -20,7 +20,7 @@ export function sharedLookup(resolve: Lookup): Lookup {
     waiting.set(host, all)
     resolve(host, (error, ips) => {
       waiting.delete(host)
-      for (const tell of all) tell(error, ips)
+      for (const callback of all) callback(error, ips)
     })
   }
 }

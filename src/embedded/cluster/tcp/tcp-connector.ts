@@ -4,7 +4,7 @@ import { connect as connectTls, createServer as createTlsServer, TLSSocket } fro
 import { MandateError } from '../../../errors.ts'
 import type { Clock, Timer } from '../../../seams/clock.ts'
 import type { ConnectFailure, Connector, Identity, Listening } from '../../../seams/connector.ts'
-import { setPatientTimer, STRANGER_MS } from '../links/handshake-timeout.ts'
+import { setHandshakeTimer, HELLO_TIMEOUT_MS } from '../links/handshake-timeout.ts'
 import { cachedNames, isLoopback, parseAddress } from './address.ts'
 import type { Credentials } from './credentials.ts'
 import type { Lookup } from './resolver.ts'
@@ -60,8 +60,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           // The peer may listen on only one of IPv4 and IPv6.
           if (isUnanswered && others.length > 0 && !cancelled) return connectTo(others, last)
           // A refusal is evidence of death only at the address that was in use, and not at one that was guessed.
-          const isFirstTelling = first?.code !== 'ECONNREFUSED' || !names.isGuessed(host)
-          const error = isUnanswered && isFirstTelling ? (first ?? last) : last
+          const isFirstErrorReliable = first?.code !== 'ECONNREFUSED' || !names.isGuessed(host)
+          const error = isUnanswered && isFirstErrorReliable ? (first ?? last) : last
           if (cancelled) return
           const ending = endingOf(error)
           const { kind, reason } = socketProblem(error)
@@ -165,7 +165,10 @@ function secureServer(
   })
   server.prependListener('connection', (socket) => {
     const remote = remoteOf(socket)
-    handshakes.set(remote, { socket, timer: setPatientTimer(clock, STRANGER_MS, () => socket.destroy()) })
+    handshakes.set(remote, {
+      socket,
+      timer: setHandshakeTimer(clock, HELLO_TIMEOUT_MS, () => socket.destroy()),
+    })
     socket.once('close', () => ended(remote))
     const current = credentials.server()
     if (current !== used) server.setSecureContext(current)

@@ -1,7 +1,7 @@
 /** The messages between replicas without a fixed list of peers, outside of Raft. */
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
-import { highestStart, type Leaderships } from './founding.ts'
+import { highestStart, type Leaderships } from './generation.ts'
 import { id } from './fields.ts'
 import { count, countTo, duration, flag, list, nullable, object, optional, text } from './shapes.ts'
 import type { FailureKind } from '../../../errors/kinds.ts'
@@ -58,7 +58,7 @@ export interface VoterReplica extends Member {
   readonly voter: Voter
 }
 
-export interface ShownReplica extends Leaderships {
+export interface AdvertisedReplica extends Leaderships {
   readonly id: PeerId
   readonly storageId: string
   /** The name of the cluster, or a hash of the way in which its replicas are found. */
@@ -106,7 +106,7 @@ export const knownCluster = object<KnownCluster>({
 export const voter = object<Voter>({ id, turn: count })
 export const voterReplicas = list(object<VoterReplica>({ ...memberFields, voter }), 63)
 
-export const shownReplica = object<ShownReplica>({
+export const advertisedReplica = object<AdvertisedReplica>({
   id,
   storageId: id,
   cluster: text(64, 1),
@@ -127,7 +127,7 @@ export const shownReplica = object<ShownReplica>({
 
 /** The answer from one address. `refused` means that nothing listens there, while a `silent` one may be a member. */
 export type Answer =
-  | { readonly is: 'replica'; readonly replica: ShownReplica }
+  | { readonly is: 'replica'; readonly replica: AdvertisedReplica }
   | { readonly is: 'refused' }
   | { readonly is: 'silent'; readonly reason: string; readonly kind?: FailureKind }
 
@@ -136,11 +136,11 @@ export type View = ReadonlyMap<string, Answer>
 
 export interface Located {
   readonly address: string
-  readonly replica: ShownReplica
+  readonly replica: AdvertisedReplica
 }
 
 /** The id of a replica in Raft. It is its own, unless its log comes from a release without a roster. */
-export const peerIdOf = ({ id, voter: taken }: ShownReplica): PeerId => taken?.id ?? id
+export const peerIdOf = ({ id, voter: taken }: AdvertisedReplica): PeerId => taken?.id ?? id
 
 /** Whether `a` is the newer plan, which is the one whose tokens guards accept. */
 export const isNewer = (a: ClusterPlan, b: ClusterPlan): boolean =>

@@ -90,7 +90,7 @@ export class HandoverRouter {
   }
 
   fromPeer(from: PeerId, message: HandoverMessage): void {
-    if (message.kind === 'operator-asks') this.#tellHolders(from, message.id, message.request)
+    if (message.kind === 'operator-asks') this.#sendToHolders(from, message.id, message.request)
     else this.#answered(message.id, message.answer)
   }
 
@@ -106,11 +106,11 @@ export class HandoverRouter {
       if (this.#open.size <= openMax) break
       this.#open.delete(oldest)
     }
-    this.#tellHolders(this.#self, own, request)
+    this.#sendToHolders(this.#self, own, request)
     for (const peer of this.#others) this.#send(peer, { kind: 'operator-asks', id: own, request })
   }
 
-  #tellHolders(by: PeerId, id: number, request: OperatorRequest): void {
+  #sendToHolders(by: PeerId, id: number, request: OperatorRequest): void {
     for (const link of this.#holders(request)) link.send({ type: 'holder-asked', by, id, request })
   }
 

@@ -12,7 +12,7 @@ import { withOwnProblem } from './peer-problem.ts'
 import { list, object } from './shapes.ts'
 
 /** A status request, which is the same for all engines, as is its answer. */
-export interface AskStatus {
+export interface StatusQuery {
   readonly type: 'status'
   readonly id: number
   /** Null asks for all elections. */
@@ -20,7 +20,7 @@ export interface AskStatus {
   readonly memo?: MemoField
 }
 
-export interface TellStatus {
+export interface StatusResponse {
   readonly type: 'status'
   readonly id: number
   readonly status: PeerStatus
@@ -29,7 +29,7 @@ export interface TellStatus {
 
 /** Whether the message is a status request that does not also write a memo. */
 export function isReading(message: { readonly type: string }): boolean {
-  return message.type === 'status' && (message as AskStatus).memo?.newest === undefined
+  return message.type === 'status' && (message as StatusQuery).memo?.newest === undefined
 }
 
 export function newerOf(a: MemoVersion | undefined, b: MemoVersion | undefined): MemoVersion | undefined {
@@ -88,8 +88,8 @@ export class Memos {
 
   /** Answers a status request, adding the memo to the engine's `status` if it was asked for. */
   answer(
-    link: { send(message: TellStatus): void },
-    { id, election: name, memo }: AskStatus,
+    link: { send(message: StatusResponse): void },
+    { id, election: name, memo }: StatusQuery,
     status: PeerStatus,
     quorums?: MemoField['quorums'],
   ): void {

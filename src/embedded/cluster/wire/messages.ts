@@ -21,7 +21,7 @@ import type {
   SessionRequest,
 } from '../../protocols/registry/types.ts'
 import { election, exclusivity, host, id, memoField, metadata, session } from './fields.ts'
-import type { Founding } from './founding.ts'
+import type { ClusterGeneration } from './generation.ts'
 import { handoverFromPeer, handoverOfPeers, handoverToPeer } from './handover-router.ts'
 import {
   count,
@@ -113,9 +113,9 @@ const keepaliveFields = {
 }
 
 const addresses = textRecord(32_768)
-const wishFields = { storageId: id, hasDisk: flag, expect: count, leaseMs: duration, isStopping: flag }
+const settingsFields = { storageId: id, hasDisk: flag, expect: count, leaseMs: duration, isStopping: flag }
 const roster = object<Roster>({
-  replicas: list(object({ id, address: text(512), ...wishFields }), 63),
+  replicas: list(object({ id, address: text(512), ...settingsFields }), 63),
   handover: optional(object({ id, voters: peers })),
 })
 const members = {
@@ -211,7 +211,7 @@ const proposal = union('type', {
 })
 
 const announcement = object({
-  wish: object(wishFields),
+  wish: object(settingsFields),
   /** The storage id of the sender's log. */
   disk: id,
   /** True until that log has admitted the sender. */
@@ -415,11 +415,11 @@ export const gatewayMessage = union('type', {
 
 // ---- on disk ----------------------------------------------------------------------------------------------------------
 
-export const foundingFields = {
+export const generationFields = {
   id: text(128),
   tokenFloor: count,
   members: textRecord(16_384),
-} satisfies Fields<Founding>
+} satisfies Fields<ClusterGeneration>
 
 export const registrySnapshot = object<RegistrySnapshot>({
   sessions: list(
@@ -460,7 +460,7 @@ export const logRecord = union('type', {
   /** The first record of every directory. `blank` is absent in directories of a version without foundings. */
   identity: { cluster: text(253), peer: id, storageId: id, blank: optional(flag) },
   /** Written before this peer takes part in the cluster that this founding starts. */
-  founding: { ...foundingFields, replaces: optional(flag) },
+  founding: { ...generationFields, replaces: optional(flag) },
   /** Written by `open`, before this peer answers any request. */
   incarnation: { incarnation: count, run: id },
   'hard-state': { term: count, votedFor: nullable(id) },
@@ -476,7 +476,7 @@ export const logRecord = union('type', {
 })
 
 export type Announcement = Read<typeof announcement>
-export type Wish = Announcement['wish']
+export type ReplicaSettings = Announcement['wish']
 export type OpenRequest = Read<typeof openRequest>
 export type Proposal = Read<typeof proposal>
 export type PeerMessage = Read<typeof peerMessage>

@@ -1,5 +1,5 @@
 /** Builds the refusals of a handshake. Each one says what differs, and how to fix it. */
-import type { ShownMembership } from './founding.ts'
+import type { AdvertisedMembership } from './generation.ts'
 import type { ErrorReply } from './messages.ts'
 
 export const PROTOCOL = 2
@@ -19,7 +19,7 @@ export interface Listener {
   /** False if this peer has no data, and so runs no cluster. */
   readonly isMember?: () => boolean
   /** See `Membership.isBehind`. */
-  readonly isBehind?: (shown: ShownMembership) => boolean
+  readonly isBehind?: (advertised: AdvertisedMembership) => boolean
   /** Set while this process is in no cluster. Returns the reason. */
   readonly waits?: () => string
 }
@@ -109,7 +109,7 @@ export function wrongAddress(to: string, self: string): ErrorReply | null {
   }
 }
 
-export function stranger(
+export function unknownPeer(
   from: string,
   { engine = 'raft', self, peers, wasPeer }: Listener,
 ): ErrorReply | null {

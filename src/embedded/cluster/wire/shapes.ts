@@ -60,10 +60,10 @@ export class Refusal extends Error {
 }
 
 function refuse(expected: string, value: unknown): never {
-  throw new Refusal(`expected ${expected}, got ${shown(value)}`)
+  throw new Refusal(`expected ${expected}, got ${formatValue(value)}`)
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined) return 'nothing'
   if (Array.isArray(value)) return `a list of ${value.length}`
   if (typeof value === 'object' && value !== null) return 'an object'
@@ -159,7 +159,7 @@ export function textRecord(maxBytes: number): Shape<Readonly<Record<string, stri
     let bytes = 0
     for (const [key, entry] of Object.entries(value)) {
       if (typeof entry !== 'string')
-        throw new Refusal(`expected text, got ${shown(entry)}`).at(`[${shown(key)}]`)
+        throw new Refusal(`expected text, got ${formatValue(entry)}`).at(`[${formatValue(key)}]`)
       bytes += utf8Bytes(key) + utf8Bytes(entry)
       if (bytes > maxBytes) throw new Refusal(`expected at most ${maxBytes} bytes of keys and values`)
     }
@@ -207,7 +207,7 @@ export function union(tag: string, variants: Readonly<Record<string, AnyFields>>
     if (!isRecord(value)) refuse('an object', value)
     const shape = shapes.get(value[tag])
     if (shape !== undefined) return shape(value)
-    throw new Refusal(`expected one of ${names.join(', ')}, got ${shown(value[tag])}`).at(`.${tag}`)
+    throw new Refusal(`expected one of ${names.join(', ')}, got ${formatValue(value[tag])}`).at(`.${tag}`)
   }
 }
 

@@ -1,6 +1,6 @@
 /** Assembles `raft({ discover, expect })` from real sockets, a real data directory and real look-ups. */
 import { createHash } from 'node:crypto'
-import { highestStart } from '../../cluster/wire/founding.ts'
+import { highestStart } from '../../cluster/wire/generation.ts'
 import { credentialsOf, type Credentials } from '../../cluster/tcp/credentials.ts'
 import { listedIn, lookUpOf, type Discover } from '../../cluster/tcp/look-up.ts'
 import { tcpConnector } from '../../cluster/tcp/tcp-connector.ts'

@@ -24,7 +24,7 @@ interface Typed {
   readonly type: string
 }
 
-export interface EngineParts<
+export interface EngineDeps<
   Name,
   ToPeer,
   FromHolder extends Typed,
@@ -51,7 +51,7 @@ export function embeddedBackend<
   G extends Guarantee,
 >(
   options: EmbeddedOptions,
-  { name, wire, isUnreferenced, createDriver }: EngineParts<Name, ToPeer, FromHolder, ToHolder, G>,
+  { name, wire, isUnreferenced, createDriver }: EngineDeps<Name, ToPeer, FromHolder, ToHolder, G>,
 ): EmbeddedBackend<G> & { readonly engine: Name; readonly clusterId: string } {
   const { self, tokenBase = 0n } = options
   // A mutable copy, because the members of a Raft cluster may change.

@@ -130,19 +130,19 @@ test('all votes of a peer that takes over thousands of elections at once can be 
 test('an observer that sent no request for a long time gets no more messages', () => {
   const stage = new CoreStage()
   const observer = (at: number): SessionAddress => ({ session: `observer~${at}`, via: 'p1', host: null })
-  const told = (): Set<string> => {
+  const reported = (): Set<string> => {
     stage.replies.length = 0
     const epoch = (stage.now += 1)
     stage.hear('p2', { type: 'led', note: epoch, election: 'e', epoch, stand: standOf('p2'), version: 0 })
     return new Set(stage.replies.map(({ to }) => to))
   }
   for (let at = 0; at < 100; at++) stage.ask(observer(at), { type: 'watch', election: 'e' })
-  expect(told().size).toBe(100)
+  expect(reported().size).toBe(100)
   for (let beat = 0; beat < 300; beat++) {
     stage.now += timing.heartbeatMs
     stage.ask(observer(7), { type: 'watch', election: 'e' })
   }
-  expect(told()).toEqual(new Set(['observer~7']))
+  expect(reported()).toEqual(new Set(['observer~7']))
 })
 
 test('evidence about an earlier start of a peer does not affect the current one', () => {

@@ -1,6 +1,6 @@
 /** One peer's core in the quorum variant of bully. */
 import type { CoreStart, SessionAddress } from '../../cluster/logless/core.ts'
-import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { Leaderships } from '../../cluster/wire/generation.ts'
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
 import { grantorSilenceMs } from '../../../lease/deadline.ts'
 import type { Timing } from '../../../lease/timing.ts'
@@ -8,7 +8,12 @@ import { createBully } from '../../protocols/bully/create.ts'
 import { isSilent } from '../../protocols/bully/sessions.ts'
 import type { Bully } from '../../protocols/bully/state.ts'
 import { step } from '../../protocols/bully/step.ts'
-import type { BullyInput, BullyMessage, BullyRecord, SessionNews } from '../../protocols/bully/types.ts'
+import type {
+  BullyInput,
+  BullyMessage,
+  BullyRecord,
+  SessionNotification,
+} from '../../protocols/bully/types.ts'
 import { holderOf, isFreed } from '../../protocols/bully/views.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import { silentSince } from '../../protocols/support/voter.ts'
@@ -142,9 +147,9 @@ export class BullyCore extends PeerCore<BullyMessage, BullyRecord> {
   }
 }
 
-function replyOf(news: SessionNews): BullyReply {
-  if (news.type !== 'support') return news
-  const { reply } = news
+function replyOf(notification: SessionNotification): BullyReply {
+  if (notification.type !== 'support') return notification
+  const { reply } = notification
   if (reply.type === 'keepalive-ack') {
     const { epoch, sequence, voter, voterIncarnation } = reply
     return { type: 'ack', ack: { epoch, sequence, voter, voterIncarnation } }

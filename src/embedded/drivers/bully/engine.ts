@@ -17,7 +17,7 @@ export const bullyEngine: Engine<BullyRequest, BullyReply, BullyWrite> = {
   messages: bullyMessages,
   capabilities: (timing) => embeddedCapabilities(timing, { tokenSource: 'bully epoch', order: 'rank' }),
   createCore: ({ timing, tokenBase }, start) => new BullyCore(timing, tokenBase, start),
-  createSession: (options, life) => new BullySession(options, life),
+  createSession: (options, callbacks) => new BullySession(options, callbacks),
   createObserver: (options) => new BullyObserver(options, true),
   release,
   wasKnown: (reply) => (reply.type === 'closed' ? reply.known : null),

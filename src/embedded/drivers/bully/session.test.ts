@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
+import type { AnswerMessage, RequestMessage } from '../../cluster/logless/core.ts'
 import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
 import { timingPresets } from '../../../lease/timing.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
@@ -40,7 +40,7 @@ class PlayedPeer {
         on,
         connect: (events) => {
           this.#events = events
-          const send = (message: AskMessage<BullyRequest>): void => {
+          const send = (message: RequestMessage<BullyRequest>): void => {
             if (message.type === 'ask') this.#requests.push(...message.requests)
           }
           const nothing = (): void => undefined
@@ -131,10 +131,10 @@ it('an observer ignores older leaderships of peers that forgot the newest one', 
   const observer = new BullyObserver({ env: newEnv(), voters, timing, tokenBase: 0n }, true)
   observer.begin('e', 0)
   const leader = { id: 's', metadata: {} }
-  const told = [5, 3].flatMap((epoch) =>
+  const reported = [5, 3].flatMap((epoch) =>
     voters.flatMap((peer) =>
       observer.received(peer, { type: 'state', election: 'e', version: 0, leader, isOver: false, epoch }, 0),
     ),
   )
-  expect(told).toEqual([{ type: 'observed', election: 'e', state: { is: 'led', ...leader, token: 5n } }])
+  expect(reported).toEqual([{ type: 'observed', election: 'e', state: { is: 'led', ...leader, token: 5n } }])
 })

@@ -6,8 +6,8 @@ import { between } from '../../../seams/random.ts'
 import type { CandidacyRequest } from '../../../contract/backend.ts'
 import { silentSession } from '../embedded/refusals.ts'
 import type { CandidacyProtocol } from '../logless/candidacy.ts'
-import type { ProtocolOptions, SessionLife, SessionProtocol } from '../logless/engine.ts'
-import { Questions } from '../logless/questions.ts'
+import type { ProtocolOptions, SessionCallbacks, SessionProtocol } from '../logless/engine.ts'
+import { PendingRequests } from '../logless/pending-requests.ts'
 import { RaftLiveness } from '../raft/liveness.ts'
 import { onlyPeersStand } from './peers-only.ts'
 import type { BullyReply, SessionRequest } from './messages.ts'
@@ -23,10 +23,10 @@ interface Campaign {
 export class BullySession implements SessionProtocol<BullyReply> {
   readonly #options: ProtocolOptions
   readonly #self: PeerId
-  readonly #life: SessionLife<SessionRequest>
+  readonly #callbacks: SessionCallbacks<SessionRequest>
   readonly #liveness: RaftLiveness
   /** Unanswered questions, by tag. */
-  readonly #questions: Questions<number, Outcome>
+  readonly #pendingRequests: PendingRequests<number, Outcome>
   /** The latest campaign for each election. */
   readonly #campaigns = new Map<string, Campaign>()
   #key: string
@@ -40,20 +40,20 @@ export class BullySession implements SessionProtocol<BullyReply> {
   #again: Timer | null = null
 
   /** @throws UNSUPPORTED for a process that is not a peer, because it can only observe */
-  constructor(options: ProtocolOptions, life: SessionLife<SessionRequest>) {
+  constructor(options: ProtocolOptions, callbacks: SessionCallbacks<SessionRequest>) {
     const { env, timing, voters, leaseMs, self, candidateId } = options
     if (self === undefined) throw onlyPeersStand(candidateId)
     this.#options = options
     this.#self = self
-    this.#life = life
+    this.#callbacks = callbacks
     this.#key = this.#newKey()
-    this.#questions = new Questions({ clock: env.clock, leaseMs })
+    this.#pendingRequests = new PendingRequests({ clock: env.clock, leaseMs })
     this.#liveness = new RaftLiveness(
       { ...timing, clock: env.clock, voters, leaseMs },
       {
         keepalive: ({ epoch, sequence }) => this.#ask({ type: 'keepalive', epoch, sequence }),
         reopen: (epoch) => this.#reopen(epoch),
-        renewed: (renewal) => life.renewed(renewal),
+        renewed: (renewal) => callbacks.renewed(renewal),
         beats: () => false,
         changeGateway: () => false,
       },
@@ -85,12 +85,12 @@ export class BullySession implements SessionProtocol<BullyReply> {
   stop(): void {
     this.#again?.cancel()
     this.#liveness.stop()
-    this.#questions.endAll(null)
+    this.#pendingRequests.endAll(null)
   }
 
   #ask(request: SessionRequest): void {
-    if (this.#life.phase === 'over') return
-    this.#life.post({ type: 'ask', session: this.#key, to: this.#self, requests: [request] })
+    if (this.#callbacks.phase === 'over') return
+    this.#callbacks.post({ type: 'ask', session: this.#key, to: this.#self, requests: [request] })
   }
 
   #heard(reply: BullyReply): void {
@@ -102,7 +102,7 @@ export class BullySession implements SessionProtocol<BullyReply> {
         this.#isDuplicate()
         return
       case 'over':
-        if (this.#life.phase === 'opening' || this.#life.phase === 'open') this.#hasEnded()
+        if (this.#callbacks.phase === 'opening' || this.#callbacks.phase === 'open') this.#hasEnded()
         return
       case 'ack':
         this.#liveness.received({ type: 'keepalive-ack', session: this.#key, ...reply.ack })
@@ -119,13 +119,13 @@ export class BullySession implements SessionProtocol<BullyReply> {
         return
       case 'known':
       case 'not-holder':
-        this.#questions.answered(reply.tag, reply.type)
+        this.#pendingRequests.answered(reply.tag, reply.type)
         return
       case 'sought':
-        this.#questions.answered(reply.tag, reply.stands ? 'stands' : 'absent')
+        this.#pendingRequests.answered(reply.tag, reply.stands ? 'stands' : 'absent')
         return
       case 'closed':
-        this.#life.closed()
+        this.#callbacks.closed()
         return
       case 'state':
         return
@@ -143,12 +143,12 @@ export class BullySession implements SessionProtocol<BullyReply> {
   }
 
   #hasOpened(epoch: number): void {
-    const { phase } = this.#life
+    const { phase } = this.#callbacks
     if (phase === 'opening' && epoch === 1) {
       this.#refusedSince = null
       this.#liveness.opened(1)
       this.#liveness.beat()
-      this.#life.opened()
+      this.#callbacks.opened()
     } else if (phase === 'open') {
       if (this.#liveness.renewal === null) this.#hasEnded()
       else this.#liveness.moved(epoch)
@@ -160,15 +160,15 @@ export class BullySession implements SessionProtocol<BullyReply> {
    * because otherwise it may have been replaced, and would get its old elections back.
    */
   #reopen(epoch: number): void {
-    if (this.#life.phase !== 'open') return
+    if (this.#callbacks.phase !== 'open') return
     if (this.#liveness.renewal === null) this.#hasEnded()
     else if (this.#asked <= epoch) this.#open(epoch + 1)
   }
 
   #hasEnded(): void {
-    this.#life.fails('session-lost', silentSession())
+    this.#callbacks.fails('session-lost', silentSession())
     this.#ask({ type: 'close' })
-    this.#life.stop()
+    this.#callbacks.stop()
   }
 
   /**
@@ -176,7 +176,7 @@ export class BullySession implements SessionProtocol<BullyReply> {
    * had time to notice that.
    */
   #isDuplicate(): void {
-    if (this.#life.phase !== 'opening') return
+    if (this.#callbacks.phase !== 'opening') return
     const { clock, random } = this.#options.env
     const { heartbeatMs } = this.#options.timing
     this.#refusedSince ??= clock.monotonicMs()
@@ -185,12 +185,12 @@ export class BullySession implements SessionProtocol<BullyReply> {
       this.#key = this.#newKey()
       // Wait a random time, so that one of two sessions that refuse each other retries first.
       this.#again = clock.setTimer(between(random, heartbeatMs / 2, 1.5 * heartbeatMs), () => {
-        if (this.#life.phase === 'opening') this.#open(1)
+        if (this.#callbacks.phase === 'opening') this.#open(1)
       })
       return
     }
-    this.#life.fails('refused', duplicateId(this.#options.candidateId))
-    this.#life.stop()
+    this.#callbacks.fails('refused', duplicateId(this.#options.candidateId))
+    this.#callbacks.stop()
   }
 
   #newKey(): string {
@@ -207,18 +207,18 @@ export class BullySession implements SessionProtocol<BullyReply> {
         this.#ask({ type: 'campaign', election, exclusivity, priority, metadata, tag })
       },
       leave: async (heir, signal) => {
-        const known = await this.#question(signal, (tag) => ({ type: 'leave', election, heir, tag }))
+        const known = await this.#request(signal, (tag) => ({ type: 'leave', election, heir, tag }))
         return known !== null
       },
       stands: async (to, signal) => {
-        const sought = await this.#question(signal, (tag) => ({ type: 'seek', election, to, tag }))
+        const sought = await this.#request(signal, (tag) => ({ type: 'seek', election, to, tag }))
         return sought === null ? null : sought === 'stands'
       },
-      proclaim: async (news, signal) => {
-        const outcome = await this.#question(signal, (tag) => ({
+      proclaim: async (newMetadata, signal) => {
+        const outcome = await this.#request(signal, (tag) => ({
           type: 'proclaim',
           election,
-          metadata: news,
+          metadata: newMetadata,
           tag,
         }))
         if (outcome === null) return 'unknown'
@@ -232,19 +232,19 @@ export class BullySession implements SessionProtocol<BullyReply> {
     return (this.#tag += 1)
   }
 
-  #question(
+  #request(
     signal: AbortSignal | undefined,
     requestOf: (tag: number) => SessionRequest,
   ): Promise<Outcome | null> {
     const tag = this.#nextTag()
-    return this.#questions.ask(tag, { signal, send: () => this.#ask(requestOf(tag)) })
+    return this.#pendingRequests.ask(tag, { signal, send: () => this.#ask(requestOf(tag)) })
   }
 
   #concerning(
     reply: Extract<BullyReply, { type: 'granted' | 'waiting' | 'refused' | 'superseded' | 'risen' }>,
   ): void {
     const { election } = reply
-    const candidacy = this.#life.candidacies.get(election)
+    const candidacy = this.#callbacks.candidacies.get(election)
     if (candidacy === undefined) return
     const campaign = this.#campaigns.get(election)
     switch (reply.type) {

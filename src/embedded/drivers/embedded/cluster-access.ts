@@ -5,7 +5,7 @@
 import { connectAsClient, type ClientOptions, type PeerRound } from '../../cluster/links/client.ts'
 import type { EmbeddedPeer } from '../../cluster/peer/embedded-peer.ts'
 import type { MemoField } from '../../cluster/wire/fields.ts'
-import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
+import type { StatusQuery, StatusResponse } from '../../cluster/wire/memos.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
 import { stoppedError } from '../../cluster/peer/stopped-error.ts'
@@ -21,7 +21,7 @@ import {
   type ClusterView,
   type StatusRequest,
 } from './cluster-view.ts'
-import { PeerQuestions } from './peer-questions.ts'
+import { PeerStatusRequests } from './peer-status-requests.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
 import { deferred } from '../../../waiting/deferred.ts'
@@ -32,10 +32,10 @@ export type { ClusterView, StatusRequest } from './cluster-view.ts'
 /**
  * The timeout once a peer has accepted the connection. It waits for a quorum by its own timing, which may be `calm`.
  */
-const CONNECTED_ANSWER_MS = 4000
+const CONNECTED_TIMEOUT_MS = 4000
 
 /** A status request to one peer. */
-export interface Question extends StatusRequest {
+export interface PeerStatusRequest extends StatusRequest {
   readonly memo?: MemoField
 }
 
@@ -54,7 +54,7 @@ export interface AccessOptions<ToPeer, FromHolder, ToHolder> {
 }
 
 export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type: string }> {
-  readonly #options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>
+  readonly #options: AccessOptions<ToPeer, FromHolder | StatusQuery, ToHolder>
   readonly #env: BackendEnv
   /** The peers that this process was started with. */
   readonly #listed: Readonly<Record<string, string>>
@@ -62,10 +62,10 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   /** Each `current()` opens a link, which begins with the peer that served the last one. */
   readonly #forReaders: PeerRound = { order: [], position: 0 }
   /** The shared link for requests about memos, by role and peer. */
-  readonly #memoQuestions = new Map<string, PeerQuestions>()
-  #peer: EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null = null
+  readonly #memoRequests = new Map<string, PeerStatusRequests>()
+  #peer: EmbeddedPeer<ToPeer, FromHolder | StatusQuery, ToHolder> | null = null
 
-  constructor(options: AccessOptions<ToPeer, FromHolder | AskStatus, ToHolder>, env: BackendEnv) {
+  constructor(options: AccessOptions<ToPeer, FromHolder | StatusQuery, ToHolder>, env: BackendEnv) {
     const connectClient = reportingSlowLink(options.connectClient, options.timing.heartbeatMs, env)
     this.#options = { ...options, connectClient }
     this.#listed = { ...options.peers }
@@ -80,7 +80,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** Null if this process is a client, or its peer is not running. */
-  get peer(): EmbeddedPeer<ToPeer, FromHolder | AskStatus, ToHolder> | null {
+  get peer(): EmbeddedPeer<ToPeer, FromHolder | StatusQuery, ToHolder> | null {
     return this.#peer
   }
 
@@ -92,7 +92,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** `leaseMs` is the connecting session's lease. @throws CLOSED if this process's peer is not running */
-  connect(role: Role = 'observer', leaseMs = 0): ConnectGateway<FromHolder | AskStatus, ToHolder> {
+  connect(role: Role = 'observer', leaseMs = 0): ConnectGateway<FromHolder | StatusQuery, ToHolder> {
     const peer = this.#peer
     if (peer === null) {
       if (this.#options.self !== undefined)
@@ -129,8 +129,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   connectTo(
     peer: string,
     role: Role,
-    unreachable?: ClientOptions<FromHolder | AskStatus, ToHolder>['unreachable'],
-  ): ConnectGateway<FromHolder | AskStatus, ToHolder> {
+    unreachable?: ClientOptions<FromHolder | StatusQuery, ToHolder>['unreachable'],
+  ): ConnectGateway<FromHolder | StatusQuery, ToHolder> {
     if (this.#peer !== null && peer === this.#options.self) return this.connect(role)
     return this.#connectTo({ [peer]: this.#options.peers[peer] ?? '' }, role, unreachable)
   }
@@ -163,12 +163,15 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   }
 
   /** A connection and its question take about six round trips. */
-  get #answerMs(): number {
+  get #requestTimeoutMs(): number {
     return Math.max(1500, 8 * this.#options.timing.heartbeatMs)
   }
 
   /** The answer of one peer, or why there is none. */
-  async ask(peer: string, { signal, election, timeoutMs, memo }: Question): Promise<TellStatus | Problem> {
+  async ask(
+    peer: string,
+    { signal, election, timeoutMs, memo }: PeerStatusRequest,
+  ): Promise<StatusResponse | Problem> {
     const isOwn = this.#peer !== null && peer === this.#options.self
     const failure = isOwn ? this.#peer?.failure : undefined
     if (failure !== undefined) return stoppedByItself(failure)
@@ -176,28 +179,26 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (status !== undefined && 'reason' in status) return status
     if (status !== undefined) return { type: 'status', id: 1, status }
     const mayWaitLonger = timeoutMs === undefined && memo === undefined
-    return (memo === undefined ? this.#questionsTo(peer, 'observer') : this.#memoQuestionsTo(peer, memo)).ask(
-      {
-        election: election ?? null,
-        memo,
-        signal,
-        timeoutMs: timeoutMs ?? this.#answerMs,
-        connectedMs: mayWaitLonger ? Math.max(this.#answerMs, CONNECTED_ANSWER_MS) : undefined,
-      },
-    )
+    return (memo === undefined ? this.#requestsTo(peer, 'observer') : this.#memoRequestsTo(peer, memo)).ask({
+      election: election ?? null,
+      memo,
+      signal,
+      timeoutMs: timeoutMs ?? this.#requestTimeoutMs,
+      connectedMs: mayWaitLonger ? Math.max(this.#requestTimeoutMs, CONNECTED_TIMEOUT_MS) : undefined,
+    })
   }
 
   /** Many schedules may be due together, and a handshake for each question would cost them their leases. */
-  #memoQuestionsTo(peer: string, { newest }: MemoField): PeerQuestions {
+  #memoRequestsTo(peer: string, { newest }: MemoField): PeerStatusRequests {
     const role = newest === undefined ? 'observer' : 'candidate'
-    const shared = this.#memoQuestions.get(`${role} ${peer}`)
-    const questions = shared?.hasRoom === true ? shared : this.#questionsTo(peer, role)
-    this.#memoQuestions.set(`${role} ${peer}`, questions)
-    return questions
+    const shared = this.#memoRequests.get(`${role} ${peer}`)
+    const requests = shared?.hasRoom === true ? shared : this.#requestsTo(peer, role)
+    this.#memoRequests.set(`${role} ${peer}`, requests)
+    return requests
   }
 
-  #questionsTo(peer: string, role: Role): PeerQuestions {
-    return new PeerQuestions(
+  #requestsTo(peer: string, role: Role): PeerStatusRequests {
+    return new PeerStatusRequests(
       (unreachable) =>
         this.connectTo(peer, role, ([tried]) =>
           unreachable(tried ?? { kind: 'unreachable', reason: 'no answer' }),
@@ -209,7 +210,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   #connectTo(
     peers: Readonly<Record<string, string>>,
     role: Role,
-    unreachable: NonNullable<ClientOptions<FromHolder | AskStatus, ToHolder>['unreachable']> = (tried) =>
+    unreachable: NonNullable<ClientOptions<FromHolder | StatusQuery, ToHolder>['unreachable']> = (tried) =>
       this.#env.report({
         during: 'connecting to the cluster',
         activity: 'connect',
@@ -221,7 +222,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
         ),
       }),
     round?: PeerRound,
-  ): ConnectGateway<FromHolder | AskStatus, ToHolder> {
+  ): ConnectGateway<FromHolder | StatusQuery, ToHolder> {
     const { clock, random } = this.#env
     const { cluster, connectClient: connect } = this.#options
     const moved = (now: Readonly<Record<string, string>>): void => this.#learn(now)

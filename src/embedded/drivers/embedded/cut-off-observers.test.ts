@@ -64,7 +64,7 @@ function backendOf<G extends Guarantee>(client: Client<G>, seed = 1): Backend<G>
 }
 
 /** The states that an observer gets while its client is partitioned for longer than any lease, and afterwards. */
-async function told<G extends Guarantee>(
+async function reported<G extends Guarantee>(
   client: Client<G>,
   observerOf: (backend: Backend<G>) => Promise<Observer>,
 ): Promise<readonly string[]> {
@@ -99,12 +99,12 @@ const bySession = async <G extends Guarantee>(backend: Backend<G>): Promise<Obse
   (await backend.share({ candidateId: 'x' }, {})).session
 
 const cases: Record<string, () => Promise<readonly string[]>> = {
-  'raft, without a session': () => told(raftClient(), byObserver),
-  'raft, with a session': () => told(raftClient(), bySession),
-  'paxos, without a session': () => told(loglessClient(paxosEngine), byObserver),
-  'paxos, with a session': () => told(loglessClient(paxosEngine), bySession),
-  'bully, without a session': () => told(loglessClient(bullyEngine), byObserver),
-  'bully without a quorum': () => told(loglessClient(classicEngine), byObserver),
+  'raft, without a session': () => reported(raftClient(), byObserver),
+  'raft, with a session': () => reported(raftClient(), bySession),
+  'paxos, without a session': () => reported(loglessClient(paxosEngine), byObserver),
+  'paxos, with a session': () => reported(loglessClient(paxosEngine), bySession),
+  'bully, without a session': () => reported(loglessClient(bullyEngine), byObserver),
+  'bully without a quorum': () => reported(loglessClient(classicEngine), byObserver),
 }
 
 describe.each(Object.entries(cases))('an observer in a client of %s', (_, play) => {

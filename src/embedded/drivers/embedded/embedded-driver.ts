@@ -1,8 +1,8 @@
 /** The part of an embedded backend's driver that all engines share. */
-import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { Leaderships } from '../../cluster/wire/generation.ts'
 import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
-import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
+import type { StatusQuery, StatusResponse } from '../../cluster/wire/memos.ts'
 import type { MandateError } from '../../../errors.ts'
 import type { Timing } from '../../../lease/timing.ts'
 import type {
@@ -21,7 +21,7 @@ import { ManagedSession } from '../../../runtime/session/managed-session.ts'
 import { plainObserver, type Observation } from '../../../runtime/session/observations.ts'
 import type { SessionEvents, StoreDriver } from '../../../runtime/session/store-driver.ts'
 import type { Connector, Role } from '../../../seams/connector.ts'
-import { askOverLink, type Question } from './ask-over-link.ts'
+import { requestOverLink, type LinkRequest } from './link-request.ts'
 import { CandidateSessions } from './candidate-sessions.ts'
 import { ClusterAccess, type AccessOptions } from './cluster-access.ts'
 import type { ClusterView, StatusRequest } from './cluster-access.ts'
@@ -33,8 +33,8 @@ interface Typed {
   readonly type: string
 }
 
-type Asked<FromHolder> = FromHolder | AskStatus | HandoverToPeer
-type Told<ToHolder> = ToHolder | TellStatus | HandoverFromPeer
+type Outbound<FromHolder> = FromHolder | StatusQuery | HandoverToPeer
+type Inbound<ToHolder> = ToHolder | StatusResponse | HandoverFromPeer
 
 /** Observes elections over one link to the cluster. */
 export interface ClusterObserver {
@@ -45,8 +45,8 @@ export interface ClusterObserver {
 
 export interface EmbeddedOptions<ToPeer, FromHolder, ToHolder> extends AccessOptions<
   ToPeer,
-  Asked<FromHolder>,
-  Told<ToHolder>
+  Outbound<FromHolder>,
+  Inbound<ToHolder>
 > {
   readonly timing: Timing
   readonly flush?: Connector['flush']
@@ -65,7 +65,7 @@ export abstract class EmbeddedDriver<
   readonly memo: PeerMemos
   protected readonly env: BackendEnv
   readonly #options: EmbeddedOptions<ToPeer, FromHolder, ToHolder>
-  readonly #access: ClusterAccess<ToPeer, Asked<FromHolder>, Told<ToHolder>>
+  readonly #access: ClusterAccess<ToPeer, Outbound<FromHolder>, Inbound<ToHolder>>
   readonly #sessions = new CandidateSessions()
   /** Shared by all observers. Undefined if there is none. */
   #observer: ClusterObserver | undefined
@@ -77,17 +77,17 @@ export abstract class EmbeddedDriver<
     this.#access = new ClusterAccess(options, env)
     this.memo = new PeerMemos(
       options.gateways ?? options.peers,
-      (peer, question) => this.#access.ask(peer, question),
+      (peer, request) => this.#access.ask(peer, request),
       (failure) => env.report(failure),
     )
   }
 
   /** @throws UNSUPPORTED if this process cannot be a candidate */
   protected abstract createSession(
-    options: EmbeddedSessionOptions<Asked<FromHolder>, Told<ToHolder>>,
+    options: EmbeddedSessionOptions<Outbound<FromHolder>, Inbound<ToHolder>>,
   ): EmbeddedSession
   protected abstract createObserver(
-    connect: ConnectGateway<Asked<FromHolder>, Told<ToHolder>>,
+    connect: ConnectGateway<Outbound<FromHolder>, Inbound<ToHolder>>,
   ): ClusterObserver
   /** Ends a session whose holder is certainly dead, so that its successors need not wait for its lease. */
   abstract releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'>
@@ -154,7 +154,7 @@ export abstract class EmbeddedDriver<
     return this.question(
       {
         message: { type: 'operator-asks', id: 1, request: { election, token, to } },
-        answer: (message) => (isOperatorTold(message) ? message.answer : undefined),
+        answer: (message) => (isHandoverReply(message) ? message.answer : undefined),
       },
       o,
       'operator',
@@ -193,7 +193,7 @@ export abstract class EmbeddedDriver<
 
   /** Asks `peer`, or any peer if it is not given. @throws CANCELLED, CLOSED */
   protected question<Answer>(
-    question: Question<Asked<FromHolder>, Told<ToHolder>, Answer>,
+    request: LinkRequest<Outbound<FromHolder>, Inbound<ToHolder>, Answer>,
     { signal }: Cancellable,
     role: Role = 'candidate',
     peer?: string,
@@ -201,7 +201,7 @@ export abstract class EmbeddedDriver<
     const everyMs = this.#options.timing.electionTimeoutMs[0]
     const connect =
       peer === undefined ? this.#access.connect(role) : this.#access.connectTo(peer, role, () => undefined)
-    return askOverLink(connect, question, { clock: this.env.clock, everyMs, signal })
+    return requestOverLink(connect, request, { clock: this.env.clock, everyMs, signal })
   }
 
   #observe(election: string, on: ObserveEvents): Observation {
@@ -223,6 +223,6 @@ export abstract class EmbeddedDriver<
   }
 }
 
-function isOperatorTold(message: Typed): message is Extract<HandoverFromPeer, { type: 'operator-told' }> {
+function isHandoverReply(message: Typed): message is Extract<HandoverFromPeer, { type: 'operator-told' }> {
   return message.type === 'operator-told'
 }

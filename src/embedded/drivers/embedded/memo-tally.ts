@@ -5,13 +5,13 @@
  * that agree add up. A voter names the next voters as well from the moment that it begins to copy its memos to them.
  * So a write is either among the copies, or has needed a majority of the next voters too.
  */
-import type { TellStatus } from '../../cluster/wire/memos.ts'
+import type { StatusResponse } from '../../cluster/wire/memos.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 
 export class MemoTally {
   readonly #asked: readonly string[]
   /** The answers by peer id, because two addresses in a wrong list may lead to the same peer. */
-  readonly #answers = new Map<string, TellStatus>()
+  readonly #answers = new Map<string, StatusResponse>()
   /** Initially all peers that were asked, until an answer says which of them still vote. */
   #voters: readonly string[]
 
@@ -19,14 +19,14 @@ export class MemoTally {
     this.#asked = this.#voters = asked
   }
 
-  add(answer: TellStatus): void {
+  add(answer: StatusResponse): void {
     const { peer, quorum, members } = answer.status
     this.#answers.set(peer, answer)
     if (quorum && members !== undefined) this.#voters = members.voters
   }
 
   /** The answers that form a quorum, or undefined if there is none yet. */
-  get quorum(): readonly TellStatus[] | undefined {
+  get quorum(): readonly StatusResponse[] | undefined {
     const all = [...this.#answers.values()]
     for (const answer of all) {
       const agreeing = all.filter((other) => setsOf(other) === setsOf(answer))
@@ -50,4 +50,4 @@ export class MemoTally {
   }
 }
 
-const setsOf = ({ memo }: TellStatus): string => JSON.stringify(memo?.quorums ?? null)
+const setsOf = ({ memo }: StatusResponse): string => JSON.stringify(memo?.quorums ?? null)

@@ -60,8 +60,8 @@ it('a quorum that is lost later is reported once', async () => {
   expect(reports).toEqual([])
   for (const peer of ['b', 'c']) world.crash(peer)
   await world.advance(20_000)
-  const told = reports.filter((report) => report.startsWith('looking for a quorum'))
-  expect(told).toEqual([expect.stringMatching(/1 of 3 peers answer, 2 must.*no answer from b at b/)])
+  const reported = reports.filter((report) => report.startsWith('looking for a quorum'))
+  expect(reported).toEqual([expect.stringMatching(/1 of 3 peers answer, 2 must.*no answer from b at b/)])
   await close()
 })
 

@@ -87,7 +87,7 @@ export function watchQuorum(
   /** Whether a connection problem has been reported since the last answer. */
   let isReported = false
   const leftMs = (): number => answeredAt + SILENT_MS - clock.monotonicMs()
-  const look = async (): Promise<void> => {
+  const poll = async (): Promise<void> => {
     // The peer of this process may have stopped, which is reported elsewhere.
     const view = await status().catch(() => undefined)
     if (view === undefined) return
@@ -104,7 +104,7 @@ export function watchQuorum(
     timer = clock.setTimer(afterMs, () => {
       timer = undefined
       if (leftMs() > 0) watch()
-      else void look()
+      else void poll()
     })
   }
   watch()

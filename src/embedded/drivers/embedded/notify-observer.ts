@@ -6,7 +6,7 @@ import type { FailureKind } from '../../../errors/kinds.ts'
 /** `kind` says why this process reaches no peer. */
 export type ObserverState = ObservedState & { readonly kind?: FailureKind | undefined }
 
-export function tellObserver(on: ObserveEvents, state: ObserverState): void {
+export function emitToObserver(on: ObserveEvents, state: ObserverState): void {
   switch (state.is) {
     case 'led':
       on.led({ id: state.id, token: state.token, metadata: state.metadata })

@@ -1,7 +1,7 @@
 /** The observers on one link. Each gets the current state of its election, and then the changes. */
 import type { ObserveEvents } from '../../../contract/backend.ts'
 import type { Observation } from '../../../runtime/session/observations.ts'
-import { tellObserver, type ObserverState } from './notify-observer.ts'
+import { emitToObserver, type ObserverState } from './notify-observer.ts'
 
 interface Observed {
   readonly observers: Set<ObserveEvents>
@@ -39,7 +39,7 @@ export class Observers {
     observers.add(on)
     if (state !== null) {
       queueMicrotask(() => {
-        if (observers.has(on) && observed.state === state) tellObserver(on, state)
+        if (observers.has(on) && observed.state === state) emitToObserver(on, state)
       })
     }
     return {
@@ -55,7 +55,7 @@ export class Observers {
     const observed = this.#observed.get(election)
     if (observed === undefined) return
     observed.state = state
-    for (const on of [...observed.observers]) tellObserver(on, state)
+    for (const on of [...observed.observers]) emitToObserver(on, state)
   }
 
   clear(): void {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Memos, type AskStatus, type TellStatus } from '../../cluster/wire/memos.ts'
+import { Memos, type StatusQuery, type StatusResponse } from '../../cluster/wire/memos.ts'
 import type { PeerStatus } from '../../cluster/wire/messages.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { PeerMemos } from './peer-memos.ts'
@@ -15,15 +15,15 @@ function threePeers() {
       new Memos(undefined, { report: () => undefined, enqueue: (task) => task() }),
     ]),
   )
-  const client = (reachable: string, answerOf?: (question: AskStatus, peer: string) => TellStatus) =>
+  const client = (reachable: string, answerOf?: (request: StatusQuery, peer: string) => StatusResponse) =>
     new PeerMemos(
       { a: 'a:1', b: 'b:1', c: 'c:1' },
       (peer, { memo = {} }) =>
         new Promise((resolve) => {
-          const question: AskStatus = { type: 'status', id: 1, election: 'jobs', memo }
+          const request: StatusQuery = { type: 'status', id: 1, election: 'jobs', memo }
           if (!reachable.includes(peer)) resolve({ kind: 'unreachable', reason: 'no answer' })
-          else if (answerOf !== undefined) resolve(answerOf(question, peer))
-          else peers.get(peer)?.answer({ send: resolve }, question, { ...status, peer })
+          else if (answerOf !== undefined) resolve(answerOf(request, peer))
+          else peers.get(peer)?.answer({ send: resolve }, request, { ...status, peer })
         }),
     )
   const read = (reachable: string) => client(reachable).read('jobs', { signal })

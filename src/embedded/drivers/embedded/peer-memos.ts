@@ -4,7 +4,7 @@
  * leaders write, and their tokens order the versions.
  */
 import type { MemoVersion } from '../../cluster/wire/fields.ts'
-import { newerOf, type Memos, type TellStatus } from '../../cluster/wire/memos.ts'
+import { newerOf, type Memos, type StatusResponse } from '../../cluster/wire/memos.ts'
 import { isMandateError, MandateError } from '../../../errors.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
 import type { Clock } from '../../../seams/clock.ts'
@@ -18,7 +18,7 @@ import type { ClusterAccess } from './cluster-access.ts'
 import { MemoTally } from './memo-tally.ts'
 
 /** The timeout for an answer, which may have to wait for an election among the peers. */
-const ANSWER_MS = 4000
+const REQUEST_TIMEOUT_MS = 4000
 /** The first delay after a peer has failed to store a memo. It doubles with each failure. */
 const PASS_PAUSE_MS = 250
 const PASS_TRIES = 8
@@ -120,7 +120,7 @@ export class PeerMemos implements Memo {
     const { signal } = this.#closed
     const answers = await Promise.all(
       memos.map(([election, newest]) =>
-        this.#ask(peer, { election, timeoutMs: ANSWER_MS, signal, memo: { newest } }),
+        this.#ask(peer, { election, timeoutMs: REQUEST_TIMEOUT_MS, signal, memo: { newest } }),
       ),
     )
     return answers.every((answer) => 'status' in answer && answer.status.peer === peer && counts(answer))
@@ -138,14 +138,14 @@ export class PeerMemos implements Memo {
     const silent: string[] = []
     let hasTimedOut = false
     let refusals = 0
-    const question = {
+    const request = {
       election,
-      timeoutMs: ANSWER_MS,
+      timeoutMs: REQUEST_TIMEOUT_MS,
       signal: this.#closed.signal,
       memo: newest === undefined ? {} : { newest },
     }
     const asked = peers.map(async (peer) => {
-      const answer = await this.#ask(peer, question)
+      const answer = await this.#ask(peer, request)
       if ('reason' in answer) {
         hasTimedOut ||= answer.kind === 'timeout'
         if (newest !== undefined && answer.kind === 'permissions' && ++refusals >= majoritySize(peers.length))
@@ -185,12 +185,12 @@ function overtaken(token: bigint, newest: bigint): MandateError {
 }
 
 /** A peer of an earlier version keeps no memo, and neither does one that waits to take part in the cluster. */
-function counts({ memo, status }: TellStatus): boolean {
+function counts({ memo, status }: StatusResponse): boolean {
   return memo === undefined ? status.quorum : memo.quorums?.length !== 0
 }
 
 /** Replicas of earlier versions show their memo in the metadata of the leader. */
-function versionIn({ memo, status }: TellStatus, election: string): MemoVersion | undefined {
+function versionIn({ memo, status }: StatusResponse, election: string): MemoVersion | undefined {
   const leader = status.elections.find(({ name }) => name === election)?.leader
   const text = leader?.metadata[SHOWN_MEMO]
   return newerOf(

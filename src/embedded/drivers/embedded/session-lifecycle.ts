@@ -1,7 +1,7 @@
 /** How a session of an embedded cluster opens and ends, the same for every engine. */
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import type { HandoverFromPeer, HandoverToPeer } from '../../cluster/wire/handover-router.ts'
-import type { TellStatus } from '../../cluster/wire/memos.ts'
+import type { StatusResponse } from '../../cluster/wire/memos.ts'
 import type { ErrorReply } from '../../cluster/wire/messages.ts'
 import type { MandateError } from '../../../errors.ts'
 import type { BackendEnv, Cancellable, LossReason } from '../../../contract/backend.ts'
@@ -26,7 +26,7 @@ export interface EmbeddedSession extends SessionDriver {
 
 export type SessionPhase = 'opening' | 'open' | 'closing' | 'over'
 
-export interface SessionParts<ToHolder> {
+export interface SessionDeps<ToHolder> {
   /** Called when a gateway connects or reconnects, unless the session is closing. */
   up(): void
   down?(): void
@@ -39,38 +39,41 @@ export interface SessionParts<ToHolder> {
 }
 
 /** The messages of a gateway that all engines share. */
-type CommonMessage = HandoverFromPeer | TellStatus | { readonly type: 'error'; readonly error: ErrorReply }
+type CommonMessage =
+  | HandoverFromPeer
+  | StatusResponse
+  | { readonly type: 'error'; readonly error: ErrorReply }
 
 export class SessionLifecycle<FromHolder, ToHolder> {
   readonly link: GatewayLink<FromHolder | HandoverToPeer>
   /** Resolves when the session is over. */
   readonly ended: Promise<void>
   readonly #options: EmbeddedSessionOptions<FromHolder, ToHolder>
-  readonly #parts: SessionParts<ToHolder>
+  readonly #deps: SessionDeps<ToHolder>
   readonly #opening = deferred<void>()
   readonly #ending = deferred<void>()
   #phase: SessionPhase = 'opening'
   #isUp = false
 
-  constructor(options: EmbeddedSessionOptions<FromHolder, ToHolder>, parts: SessionParts<ToHolder>) {
+  constructor(options: EmbeddedSessionOptions<FromHolder, ToHolder>, deps: SessionDeps<ToHolder>) {
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
     this.ended = this.#ending.promise
     // A refusal is also reported as the end of the session, so this promise may have no listener.
     this.#opening.promise.catch(() => undefined)
-    const { beat } = parts
+    const { beat } = deps
     this.link = options.connect({
       up: () => {
         this.#isUp = true
-        if (this.isLive) parts.up()
-        else parts.askToClose()
+        if (this.isLive) deps.up()
+        else deps.askToClose()
       },
       down: () => {
         this.#isUp = false
-        parts.down?.()
+        deps.down?.()
       },
-      message: parts.message.bind(parts),
-      ...(beat === undefined ? {} : { beat: beat.bind(parts) }),
+      message: deps.message.bind(deps),
+      ...(beat === undefined ? {} : { beat: beat.bind(deps) }),
       gone: (error) => {
         // The peer of this process does not serve anybody yet.
         if (this.#phase === 'opening' && error.code === 'BACKEND_UNAVAILABLE') return
@@ -118,7 +121,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
   giveUp(error: MandateError): void {
     if (!this.isLive) return
     this.fail(error, 'session-lost')
-    this.#parts.askToClose()
+    this.#deps.askToClose()
     this.stop()
   }
 
@@ -133,7 +136,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     if (this.isLive) {
       this.#phase = 'closing'
       this.#opening.reject(sessionClosed())
-      this.#parts.askToClose()
+      this.#deps.askToClose()
       await settledOrAborted(this.ended, signal).catch(() => undefined)
     }
     this.stop()
@@ -160,7 +163,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
   stop(): void {
     if (this.#phase === 'over') return
     this.#phase = 'over'
-    this.#parts.stop()
+    this.#deps.stop()
     this.link.close()
     this.#ending.resolve()
   }

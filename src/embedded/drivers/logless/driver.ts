@@ -3,7 +3,7 @@
  * virtual ones.
  */
 import type { ConnectGateway } from '../../cluster/wire/gateway-link.ts'
-import type { AnswerMessage, AskMessage, CarriedMessage } from '../../cluster/logless/core.ts'
+import type { AnswerMessage, RequestMessage, CarriedMessage } from '../../cluster/logless/core.ts'
 import { startEnginePeer } from '../../cluster/logless/logless-engine.ts'
 import type { EnginePeerOptions } from '../../cluster/logless/peer-options.ts'
 import { majoritySize } from '../../protocols/quorum/majority.ts'
@@ -31,7 +31,7 @@ export interface EngineEdges<Request, Reply, Written extends object> {
     EnginePeerOptions<Request, Reply, Written>,
     'self' | 'storage' | 'transport' | 'tap'
   > | null
-  readonly connectClient: ConnectClient<AskMessage<Request>, AnswerMessage<Reply>>
+  readonly connectClient: ConnectClient<RequestMessage<Request>, AnswerMessage<Reply>>
   readonly flush?: Connector['flush']
 }
 
@@ -40,7 +40,7 @@ export class EngineDriver<
   Reply,
   Written extends object,
   G extends Guarantee = 'linearizable',
-> extends EmbeddedDriver<CarriedMessage<Request, Reply>, AskMessage<Request>, AnswerMessage<Reply>, G> {
+> extends EmbeddedDriver<CarriedMessage<Request, Reply>, RequestMessage<Request>, AnswerMessage<Reply>, G> {
   readonly capabilities: BackendCapabilities<G>
   readonly #engine: Engine<Request, Reply, Written, G>
   readonly #options: EngineOptions & { readonly self: PeerId | undefined; readonly voters: readonly PeerId[] }
@@ -55,14 +55,23 @@ export class EngineDriver<
     const { messages } = engine
     const { timing: bounds } = options
     // Without a quorum each peer can lead alone, so there is no founding.
-    const founding =
+    const bootstrap =
       messages.engine === 'bully-classic' ? undefined : { leaseMs: bounds.leaseMs, bounds, random }
     const createCore = engine.createCore.bind(engine, options)
     const report = env.report.bind(env)
     const start =
       peer &&
       (() =>
-        startEnginePeer({ ...messages, ...options, ...peer, createCore, version, clock, report, founding }))
+        startEnginePeer({
+          ...messages,
+          ...options,
+          ...peer,
+          createCore,
+          version,
+          clock,
+          report,
+          founding: bootstrap,
+        }))
     super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = engine.capabilities(options.timing)
     this.#engine = engine
@@ -70,13 +79,13 @@ export class EngineDriver<
   }
 
   protected createSession(
-    options: EmbeddedSessionOptions<AskMessage<Request>, AnswerMessage<Reply>>,
+    options: EmbeddedSessionOptions<RequestMessage<Request>, AnswerMessage<Reply>>,
   ): EmbeddedSession {
     return new EngineSession(this.#engine, { ...this.#options, ...options })
   }
 
   protected createObserver(
-    connect: ConnectGateway<AskMessage<Request>, AnswerMessage<Reply>>,
+    connect: ConnectGateway<RequestMessage<Request>, AnswerMessage<Reply>>,
   ): ClusterObserver {
     const options = { ...this.#options, env: this.env }
     return new LoglessObserver(options, this.#engine.createObserver(options), connect)

@@ -2,7 +2,7 @@
  * The parts that an engine without a log (Paxos, bully) supplies to its backend. `session.ts` builds a session from
  * them, and the simulator builds its own without promises.
  */
-import type { AskMessage, Core, CoreStart, EngineMessages } from '../../cluster/logless/core.ts'
+import type { RequestMessage, Core, CoreStart, EngineMessages } from '../../cluster/logless/core.ts'
 import type { ObservedState } from '../../cluster/wire/messages.ts'
 import type { Timing } from '../../../lease/timing.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
@@ -26,7 +26,7 @@ export interface Engine<Request, Reply, Written extends object, G extends Guaran
     start: CoreStart<Written>,
   ): Core<Request, Reply, Written>
   /** @throws UNSUPPORTED if this process cannot be a candidate */
-  createSession(options: ProtocolOptions, life: SessionLife<Request>): SessionProtocol<Reply>
+  createSession(options: ProtocolOptions, callbacks: SessionCallbacks<Request>): SessionProtocol<Reply>
   createObserver(options: ObserverOptions): ObserverCore<Request, Reply>
   /**
    * The request to all peers to release a session whose process is certainly dead. Each peer tells `asker` whether it
@@ -58,7 +58,7 @@ export interface Release<Request> {
   readonly request: Request
 }
 
-export type Post<Request> = (message: AskMessage<Request>) => void
+export type Post<Request> = (message: RequestMessage<Request>) => void
 
 export interface ObserverOptions {
   readonly env: BackendEnv
@@ -103,16 +103,16 @@ export interface ProtocolOptions extends ObserverOptions {
 }
 
 /** The events that an engine reports to one candidacy. */
-export type ToldCandidacy = Pick<
+export type CandidacyListener = Pick<
   EngineCandidacy,
   'token' | 'waiting' | 'granted' | 'rose' | 'lost' | 'refused'
 >
 
 /** The interface through which an engine reports to its session. */
-export interface SessionLife<Request> {
+export interface SessionCallbacks<Request> {
   readonly phase: SessionPhase
   /** The candidacies that are not over, by election. */
-  readonly candidacies: ReadonlyMap<string, ToldCandidacy>
+  readonly candidacies: ReadonlyMap<string, CandidacyListener>
   readonly post: Post<Request>
   /** Tries another peer, because this one answers but its cluster does not. */
   changePeer(reason: string): void

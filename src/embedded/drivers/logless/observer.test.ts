@@ -1,7 +1,7 @@
 /** Observers whose first peer does not serve them, on virtual time. */
 import { describe, expect, it } from 'vitest'
 import { MandateError } from '../../../errors.ts'
-import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
+import type { AnswerMessage, RequestMessage } from '../../cluster/logless/core.ts'
 import type { ConnectClient } from '../../../seams/transport.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { engineWorld } from '../../../../test/support/peer-world.ts'
@@ -17,10 +17,10 @@ import { LoglessObserver } from './observer.ts'
 /** How long a dial waits for the handshake of a stopped process, whose kernel still accepts the connection. */
 const helloMs = 2000
 
-type Connect<Request, Reply> = ConnectClient<AskMessage<Request>, AnswerMessage<Reply>>
+type Connect<Request, Reply> = ConnectClient<RequestMessage<Request>, AnswerMessage<Reply>>
 
 /** The states that an observer reports within `waitMs`. */
-async function told<Request, Reply, Rec extends object, G extends Guarantee>(
+async function reported<Request, Reply, Rec extends object, G extends Guarantee>(
   engine: Engine<Request, Reply, Rec, G>,
   dials: Dials,
   waitMs: number,
@@ -69,9 +69,9 @@ interface Dials {
 }
 
 const engines = {
-  paxos: (dials: Dials, waitMs: number) => told(paxosEngine, dials, waitMs),
-  bully: (dials: Dials, waitMs: number) => told(bullyEngine, dials, waitMs),
-  'bully without a quorum': (dials: Dials, waitMs: number) => told(classicEngine, dials, waitMs),
+  paxos: (dials: Dials, waitMs: number) => reported(paxosEngine, dials, waitMs),
+  bully: (dials: Dials, waitMs: number) => reported(bullyEngine, dials, waitMs),
+  'bully without a quorum': (dials: Dials, waitMs: number) => reported(classicEngine, dials, waitMs),
 }
 
 describe.each(Object.entries(engines))('an observer of %s', (_, play) => {

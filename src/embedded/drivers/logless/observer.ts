@@ -3,7 +3,7 @@
  * answers mean.
  */
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
-import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
+import type { AnswerMessage, RequestMessage } from '../../cluster/logless/core.ts'
 import type { ObservedState } from '../../cluster/wire/messages.ts'
 import type { Timer } from '../../../seams/clock.ts'
 import type { ObserveEvents } from '../../../contract/backend.ts'
@@ -17,7 +17,7 @@ import type { FailureKind, Problem } from '../../../errors/kinds.ts'
 export class LoglessObserver<Request, Reply> implements ClusterObserver {
   readonly #options: ObserverOptions
   readonly #core: ObserverCore<Request, Reply>
-  readonly #link: GatewayLink<AskMessage<Request>>
+  readonly #link: GatewayLink<RequestMessage<Request>>
   readonly #requests: RequestBatcher<Request>
   readonly #observers: Observers
   #timer: Timer | undefined
@@ -36,7 +36,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   constructor(
     options: ObserverOptions,
     core: ObserverCore<Request, Reply>,
-    connect: ConnectGateway<AskMessage<Request>, AnswerMessage<Reply>>,
+    connect: ConnectGateway<RequestMessage<Request>, AnswerMessage<Reply>>,
   ) {
     this.#options = options
     this.#core = core
@@ -112,11 +112,11 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   #execute(effects: readonly ObserverEffect<Request>[]): void {
     for (const effect of effects) {
       if (effect.type === 'ask') this.#requests.add(effect.to, effect.request)
-      else this.#tell(effect.election, effect.state, effect.isSplit)
+      else this.#emit(effect.election, effect.state, effect.isSplit)
     }
   }
 
-  #tell(election: string, state: ObservedState, isSplit = false): void {
+  #emit(election: string, state: ObservedState, isSplit = false): void {
     if (state.is === 'unknown') this.#unknown.set(election, isSplit ? 'split' : 'silent')
     else {
       this.#unknown.delete(election)

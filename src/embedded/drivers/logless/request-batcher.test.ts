@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest'
-import type { AskMessage } from '../../cluster/logless/core.ts'
+import type { RequestMessage } from '../../cluster/logless/core.ts'
 import { engineWire } from '../../cluster/logless/logless-wire.ts'
 import { maxClientBytes } from '../../cluster/tcp/frame.ts'
 import type { PaxosRequest } from '../../protocols/paxos/types.ts'
 import { paxosMessages } from '../paxos/messages.ts'
 import { RequestBatcher } from './request-batcher.ts'
 
-type Ask = Extract<AskMessage<PaxosRequest>, { type: 'ask' }>
+type Ask = Extract<RequestMessage<PaxosRequest>, { type: 'ask' }>
 
 function posted(write: (batcher: RequestBatcher<PaxosRequest>) => void): Ask[] {
   const messages: Ask[] = []
-  const post = (message: AskMessage<PaxosRequest>): void => {
+  const post = (message: RequestMessage<PaxosRequest>): void => {
     if (message.type === 'ask') messages.push(message)
   }
   const batcher = new RequestBatcher('s~1', post, {

@@ -1,5 +1,5 @@
 /** Collects the requests of one turn, and sends them in as few messages as possible. */
-import { carriedAtOnce, type AskMessage } from '../../cluster/logless/core.ts'
+import { carriedAtOnce, type RequestMessage } from '../../cluster/logless/core.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 
 /** The most metadata in one message, measured as JSON. It leaves room in the frame for everything else. */
@@ -23,13 +23,13 @@ interface BatcherOptions<Request> {
 
 export class RequestBatcher<Request> {
   readonly #session: string
-  readonly #post: (message: AskMessage<Request>) => void
+  readonly #post: (message: RequestMessage<Request>) => void
   readonly #options: BatcherOptions<Request>
   #waiting: Batch<Request>[] = []
 
   constructor(
     session: string,
-    post: (message: AskMessage<Request>) => void,
+    post: (message: RequestMessage<Request>) => void,
     options: BatcherOptions<Request> = {},
   ) {
     this.#session = session
@@ -57,9 +57,9 @@ export class RequestBatcher<Request> {
   /** The last batch for this peer that has room, unless a later batch also goes to this peer. */
   #batchFor(to: PeerId | null, bytes: number): Batch<Request> {
     for (const batch of this.#waiting.toReversed()) {
-      const hasRoom =
+      const hasCapacity =
         batch.requests.length < carriedAtOnce && batch.metadataBytes + bytes <= METADATA_BYTES_MAX
-      if (batch.to === to && hasRoom) return batch
+      if (batch.to === to && hasCapacity) return batch
       // The order matters only if a later batch goes to this peer too.
       if (batch.to === null || to === null || batch.to === to) break
     }

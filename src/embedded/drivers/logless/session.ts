@@ -1,6 +1,6 @@
 /** One session of an engine without a log. */
 import { mayBeId } from '../../cluster/wire/fields.ts'
-import type { AnswerMessage, AskMessage } from '../../cluster/logless/core.ts'
+import type { AnswerMessage, RequestMessage } from '../../cluster/logless/core.ts'
 import { MandateError } from '../../../errors.ts'
 import type { Cancellable, Guarantee, Metadata, SessionTicket } from '../../../contract/backend.ts'
 import {
@@ -10,10 +10,10 @@ import {
 } from '../embedded/session-lifecycle.ts'
 import type { Claim } from '../../../runtime/session/store-driver.ts'
 import { EngineCandidacy } from './candidacy.ts'
-import type { Engine, ProtocolOptions, SessionLife, SessionProtocol } from './engine.ts'
+import type { Engine, ProtocolOptions, SessionCallbacks, SessionProtocol } from './engine.ts'
 
 export interface EngineSessionOptions<Request, Reply>
-  extends ProtocolOptions, EmbeddedSessionOptions<AskMessage<Request>, AnswerMessage<Reply>> {
+  extends ProtocolOptions, EmbeddedSessionOptions<RequestMessage<Request>, AnswerMessage<Reply>> {
   readonly cluster: string
 }
 
@@ -22,7 +22,7 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
   readonly grantedMs: number
   /** Opening is no renewal, because one peer reports it while only a majority's answers support the session. */
   readonly openingRenews = false
-  readonly life: SessionLifecycle<AskMessage<Request>, AnswerMessage<Reply>>
+  readonly life: SessionLifecycle<RequestMessage<Request>, AnswerMessage<Reply>>
   readonly #options: EngineSessionOptions<Request, Reply>
   readonly #protocol: SessionProtocol<Reply>
   /** The candidacies by election. */
@@ -35,7 +35,7 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
     this.#options = options
     this.scope = options.cluster
     this.grantedMs = options.leaseMs
-    const protocol = engine.createSession(options, this.#lifeOfProtocol())
+    const protocol = engine.createSession(options, this.#protocolCallbacks())
     this.#protocol = protocol
     this.life = new SessionLifecycle(options, {
       up: () => protocol.up(),
@@ -88,8 +88,8 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
     return is === 'done'
   }
 
-  #lifeOfProtocol(): SessionLife<Request> {
-    const phase = (): SessionLife<Request>['phase'] => this.life.phase
+  #protocolCallbacks(): SessionCallbacks<Request> {
+    const phase = (): SessionCallbacks<Request>['phase'] => this.life.phase
     return {
       get phase() {
         return phase()

@@ -12,20 +12,20 @@ import type { Instance } from '../../protocols/paxos/types.ts'
 import type { Clock, Instant, Timer } from '../../../seams/clock.ts'
 import type { CandidacyRequest } from '../../../contract/backend.ts'
 import type { CandidacyProtocol } from '../logless/candidacy.ts'
-import type { SessionLife } from '../logless/engine.ts'
-import { Questions } from '../logless/questions.ts'
+import type { SessionCallbacks } from '../logless/engine.ts'
+import { PendingRequests } from '../logless/pending-requests.ts'
 
 /**
  * The most candidacies that campaign at a time. With thousands, their answers would take longer than the lease, and
  * everything that they won would expire.
  */
-const ASKING_MAX = 200
+const IN_FLIGHT_MAX = 200
 
 export interface CandidaciesOptions {
   readonly clock: Clock
   readonly leaseMs: number
   readonly proposer: Proposer<Instant>
-  readonly life: Pick<SessionLife<never>, 'phase' | 'candidacies'>
+  readonly life: Pick<SessionCallbacks<never>, 'phase' | 'candidacies'>
   readonly execute: (effects: readonly ProposerEffect[]) => void
 }
 
@@ -37,12 +37,12 @@ export type CandidacyEffect = Extract<
 export class PaxosCandidacies {
   readonly #options: CandidaciesOptions
   /** Pending releases, by instance and ballot, because a later candidacy may already be in the same election. */
-  readonly #leavings: Questions<string, true>
-  readonly #seekings: Questions<string, boolean>
+  readonly #leavings: PendingRequests<string, true>
+  readonly #seekings: PendingRequests<string, boolean>
   /** Pending metadata changes, by instance and revision. */
-  readonly #proclamations: Questions<string, boolean>
+  readonly #proclamations: PendingRequests<string, boolean>
   /** Campaigns that have no answer yet. */
-  readonly #asking = new Set<Instance>()
+  readonly #inFlight = new Set<Instance>()
   /** Campaigns that have not begun yet. */
   readonly #toAsk = new Map<Instance, () => void>()
   /** Campaigns that have begun since the last pause. */
@@ -51,18 +51,18 @@ export class PaxosCandidacies {
 
   constructor(options: CandidaciesOptions) {
     this.#options = options
-    this.#leavings = new Questions(options)
-    this.#seekings = new Questions(options)
-    this.#proclamations = new Questions(options)
+    this.#leavings = new PendingRequests(options)
+    this.#seekings = new PendingRequests(options)
+    this.#proclamations = new PendingRequests(options)
   }
 
   add({ election, exclusivity, priority, metadata }: CandidacyRequest): CandidacyProtocol {
-    const { clock, proposer, life, execute } = this.#options
+    const { clock, proposer, life: callbacks, execute } = this.#options
     const instance = electionInstance(election)
     return {
       campaign: () => {
         this.#toAsk.set(instance, () => {
-          if (life.phase !== 'open') return
+          if (callbacks.phase !== 'open') return
           const request = { instance, exclusivity, priority, metadata }
           execute(campaign(proposer, request, clock.monotonicMs()))
         })
@@ -73,7 +73,7 @@ export class PaxosCandidacies {
         this.answered(instance)
         const ballot = proposer.campaigns.get(instance)?.highest
         // The session is over or has just lost the election, so there is nothing to release.
-        if (ballot === undefined || life.phase === 'closing' || life.phase === 'over') return true
+        if (ballot === undefined || callbacks.phase === 'closing' || callbacks.phase === 'over') return true
         const send = (): void => execute(leave(proposer, instance, heir))
         return (await this.#leavings.ask(instance, { number: ballot, signal, send })) ?? false
       },
@@ -82,8 +82,8 @@ export class PaxosCandidacies {
         const send = (): void => execute(seek(proposer, instance, candidate))
         return this.#seekings.ask(instance, { signal, send })
       },
-      proclaim: async (news, signal) => {
-        const proclaimed = proclaim(proposer, instance, news)
+      proclaim: async (newMetadata, signal) => {
+        const proclaimed = proclaim(proposer, instance, newMetadata)
         if (proclaimed === null) return 'was-not-holder'
         const { revision: number, effects } = proclaimed
         const send = (): void => execute(effects)
@@ -101,11 +101,11 @@ export class PaxosCandidacies {
   /** Begins waiting campaigns as long as there is room. */
   campaignNext(): void {
     for (const [instance, ask] of this.#toAsk) {
-      if (this.#asking.size >= ASKING_MAX) return
-      if (this.#begun >= ASKING_MAX) return this.#letTimersRun()
+      if (this.#inFlight.size >= IN_FLIGHT_MAX) return
+      if (this.#begun >= IN_FLIGHT_MAX) return this.#letTimersRun()
       this.#begun += 1
       this.#toAsk.delete(instance)
-      this.#asking.add(instance)
+      this.#inFlight.add(instance)
       ask()
     }
   }
@@ -121,12 +121,12 @@ export class PaxosCandidacies {
 
   /** Frees the slots of unanswered campaigns, so that others can begin. */
   stopWaiting(): void {
-    this.#asking.clear()
+    this.#inFlight.clear()
   }
 
   /** The cluster has answered a campaign, or does not need to any more. */
   answered(instance: Instance): void {
-    if (this.#asking.delete(instance)) this.campaignNext()
+    if (this.#inFlight.delete(instance)) this.campaignNext()
   }
 
   left(instance: Instance, ballot: number): void {

@@ -49,13 +49,13 @@ async function all(world: World, done: readonly Promise<unknown>[]): Promise<voi
 it('elects at once after all peers were stopped cleanly, although the lease is ten seconds', async () => {
   const world = engineWorld(paxosEngine, { timing: 'calm' })
   const tokens: bigint[] = []
-  for (let life = 0; life < 3; life += 1) {
+  for (let callbacks = 0; callbacks < 3; callbacks += 1) {
     const backends = ids.map((id) => backendOf(world, id))
     await all(
       world,
       backends.map((backend) => backend.start()),
     )
-    const leadership = await elected(world, backends[life] as Backend, world.timing.leaseMs / 2)
+    const leadership = await elected(world, backends[callbacks] as Backend, world.timing.leaseMs / 2)
     tokens.push(leadership.token)
     await all(world, [leadership.resign()])
     await all(

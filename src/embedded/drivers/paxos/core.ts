@@ -6,7 +6,7 @@ import {
   type CoreInput,
   type CoreStart,
 } from '../../cluster/logless/core.ts'
-import type { Leaderships } from '../../cluster/wire/founding.ts'
+import type { Leaderships } from '../../cluster/wire/generation.ts'
 import type { ElectionStatus } from '../../cluster/wire/messages.ts'
 import { longestClientLeaseMs } from '../../../lease/timing-rules.ts'
 import type { Timing } from '../../../lease/timing.ts'

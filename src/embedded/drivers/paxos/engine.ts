@@ -12,7 +12,7 @@ export const paxosEngine: Engine<PaxosRequest, PaxosReply, AcceptorRecord> = {
   capabilities: (timing) =>
     embeddedCapabilities(timing, { tokenSource: 'paxos ballot of the acquisition', order: 'rank' }),
   createCore: ({ timing, tokenBase }, start) => new AcceptorCore(timing, tokenBase, start),
-  createSession: (options, life) => new PaxosSession(options, life),
+  createSession: (options, callbacks) => new PaxosSession(options, callbacks),
   createObserver: (options) => new PaxosObserver(options),
   // Acceptors know only sessions, so the request to close is sent in the name of the dead session.
   release: (session) => ({ asker: session, request: { type: 'close' } }),

@@ -3,14 +3,14 @@ import { resolveTiming } from '../../../lease/timing.ts'
 import type { PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { seededRandom } from '../../../testing/seeded-random.ts'
-import type { SessionLife } from '../logless/engine.ts'
+import type { SessionCallbacks } from '../logless/engine.ts'
 import { PaxosSession } from './session.ts'
 
 it('campaigns in two hundred elections at a time, and lets timers run in between', () => {
   const asked: PaxosRequest[] = []
   const soon: (() => void)[] = []
   const nothing = (): void => undefined
-  const life: SessionLife<PaxosRequest> = {
+  const callbacks: SessionCallbacks<PaxosRequest> = {
     phase: 'open',
     candidacies: new Map(),
     changePeer: nothing,
@@ -33,7 +33,7 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
       leaseMs: 1000,
       soon: (task) => void soon.push(task),
     },
-    life,
+    callbacks,
   )
   const prepares = () => {
     for (const task of soon.splice(0)) task()
@@ -77,7 +77,7 @@ it.each([
     const nothing = (): void => undefined
     const errors: Error[] = []
     const clock = manualClock()
-    const life: SessionLife<PaxosRequest> = {
+    const callbacks: SessionCallbacks<PaxosRequest> = {
       phase: 'opening',
       candidacies: new Map(),
       changePeer: nothing,
@@ -98,7 +98,7 @@ it.each([
         candidateId: 'x',
         leaseMs,
       },
-      life,
+      callbacks,
     )
     session.up()
     clock.advance(1000)

@@ -26,7 +26,7 @@ import type { Instant, Timer } from '../../../seams/clock.ts'
 import { between } from '../../../seams/random.ts'
 import type { CandidacyRequest, Renewal } from '../../../contract/backend.ts'
 import type { CandidacyProtocol } from '../logless/candidacy.ts'
-import type { ProtocolOptions, SessionLife, SessionProtocol } from '../logless/engine.ts'
+import type { ProtocolOptions, SessionCallbacks, SessionProtocol } from '../logless/engine.ts'
 import { GatewayTimeout } from '../embedded/gateway-timeout.ts'
 import { LateRenewals } from '../embedded/slow-link.ts'
 import { isUnexpired } from '../../../runtime/session/renewals.ts'
@@ -39,14 +39,14 @@ const STEP_MS = 10
 /** A session without answers from a majority stays quiet for a lease plus this many heartbeats. */
 const QUIET_HEARTBEATS = 6
 /** A candidacy without an answer delays others for at most this many heartbeats. */
-const ASKING_HEARTBEATS = 10
+const IN_FLIGHT_HEARTBEATS = 10
 /** The most characters of metadata that are proposed in one heartbeat. More would overflow the connection, which then closes. */
 const METADATA_PER_BEAT = 512 * 1024
 
 export class PaxosSession implements SessionProtocol<PaxosReply> {
   readonly key: string
   readonly #options: ProtocolOptions
-  readonly #life: SessionLife<PaxosRequest>
+  readonly #callbacks: SessionCallbacks<PaxosRequest>
   readonly #proposer: Proposer<Instant>
   readonly #outgoing: RequestBatcher<PaxosRequest>
   readonly #timers: NamedTimers
@@ -60,12 +60,12 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   #metadataLeft = METADATA_PER_BEAT
   readonly #late: LateRenewals
 
-  constructor(options: ProtocolOptions, life: SessionLife<PaxosRequest>) {
+  constructor(options: ProtocolOptions, callbacks: SessionCallbacks<PaxosRequest>) {
     const { env, timing, candidateId, leaseMs, voters } = options
     const { clock } = env
     const { heartbeatMs } = timing
     this.#options = options
-    this.#life = life
+    this.#callbacks = callbacks
     this.key = `${candidateId}~${env.random.id()}`
     this.#timers = new NamedTimers(clock)
     this.#late = new LateRenewals(env, { heartbeatMs, leaseMs })
@@ -83,17 +83,17 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     this.#candidacies = new PaxosCandidacies({
       clock,
       leaseMs,
-      life,
+      life: callbacks,
       proposer: this.#proposer,
       execute: (effects) => this.#execute(effects),
     })
     this.#pause = new JumpPause(clock, timing, {
       // One of the held instances is the candidate id.
-      leads: () => life.phase === 'open' && this.#proposer.held > 1,
+      leads: () => callbacks.phase === 'open' && this.#proposer.held > 1,
       // Repeating this renewal makes the leaders check their deadline, and stop.
-      jumped: (renewal) => life.renewed(renewal),
+      jumped: (renewal) => callbacks.renewed(renewal),
     })
-    this.#outgoing = new RequestBatcher(this.key, life.post, {
+    this.#outgoing = new RequestBatcher(this.key, callbacks.post, {
       soon: options.soon,
       metadataOf: (request) => (request.type === 'propose' ? request.owner.metadata : undefined),
     })
@@ -104,7 +104,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   up(): void {
     this.#isUp = true
     this.#gatewayTimeout.restart()
-    const { phase } = this.#life
+    const { phase } = this.#callbacks
     if (phase === 'opening' || phase === 'open') this.#beat()
     else if (phase === 'closing') this.#askToClose()
   }
@@ -118,8 +118,8 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   }
 
   #receive(from: PeerId, replies: readonly PaxosReply[]): void {
-    if (this.#life.phase === 'over') return
-    const isClosing = this.#life.phase === 'closing'
+    if (this.#callbacks.phase === 'over') return
+    const isClosing = this.#callbacks.phase === 'closing'
     for (const reply of replies) {
       if (reply.type === 'closed') this.#isClosedBy(from)
       // While closing, ignore other replies. A request sent in response could arrive after the close and retake an
@@ -155,9 +155,9 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   }
 
   #isClosedBy(acceptor: PeerId): void {
-    if (this.#life.phase !== 'closing') return
+    if (this.#callbacks.phase !== 'closing') return
     this.#closedBy.add(acceptor)
-    if (this.#closedBy.size >= majoritySize(this.#options.voters.length)) this.#life.closed()
+    if (this.#closedBy.size >= majoritySize(this.#options.voters.length)) this.#callbacks.closed()
   }
 
   // ---- time -----------------------------------------------------------------------------------------------------
@@ -174,25 +174,25 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
 
   #beat(): void {
     const { clock } = this.#options.env
-    const { phase } = this.#life
+    const { phase } = this.#callbacks
     this.#beatTimer?.cancel()
     if (phase === 'over') return
     this.#beatTimer = clock.setTimer(this.#options.timing.heartbeatMs, () => this.#beat())
     if (phase === 'closing') return this.#askToClose()
-    if (this.#pause.update(this.#renewal) || this.#life.phase === 'over') return
+    if (this.#pause.update(this.#renewal) || this.#callbacks.phase === 'over') return
     this.#metadataLeft = METADATA_PER_BEAT
     const isFirst = this.#proposer.holder.lastSequence === 0
     // Read the clock first, so that a delay before sending can only make the deadline earlier.
     const instant = clock.holderInstant()
     this.#execute(beat(this.#proposer, { instant, ...this.#moment() }))
     if (isFirst) this.#open()
-    if (this.#proposer.holder.lastSequence % ASKING_HEARTBEATS === 0) this.#candidacies.stopWaiting()
+    if (this.#proposer.holder.lastSequence % IN_FLIGHT_HEARTBEATS === 0) this.#candidacies.stopWaiting()
     this.#candidacies.campaignNext()
     this.#gatewayTimeout.check(() => this.#forsake())
   }
 
   #wake(instance: Instance): void {
-    if (this.#life.phase !== 'over') this.#execute(wake(this.#proposer, instance, this.#moment()))
+    if (this.#callbacks.phase !== 'over') this.#execute(wake(this.#proposer, instance, this.#moment()))
   }
 
   #open(): void {
@@ -210,10 +210,10 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   #forsake(): boolean {
     const { self, leaseMs, timing } = this.#options
     const max = longestClientLeaseMs(timing)
-    if (this.#isUp && this.#life.phase === 'opening' && self === undefined && leaseMs > max) {
+    if (this.#isUp && this.#callbacks.phase === 'opening' && self === undefined && leaseMs > max) {
       const { code, message, details } = clientLeaseRefusal(leaseMs, max)
       this.#fails(new MandateError(code, message, details))
-    } else if (this.#isUp) this.#life.changePeer('no majority of the peers answers through this one')
+    } else if (this.#isUp) this.#callbacks.changePeer('no majority of the peers answers through this one')
     return this.#isUp
   }
 
@@ -223,7 +223,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     this.#gatewayTimeout.answered()
     this.#renewal = { sentAt: since, grantedMs: this.#options.leaseMs }
     this.#late.note(this.#moment().lapsed)
-    this.#life.renewed(this.#renewal)
+    this.#callbacks.renewed(this.#renewal)
   }
 
   // ---- the proposer ---------------------------------------------------------------------------------------------
@@ -235,7 +235,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   #carryOut(effect: ProposerEffect): void {
     switch (effect.type) {
       case 'send':
-        if (this.#hasRoomFor(effect.request)) this.#outgoing.add(effect.to, effect.request)
+        if (this.#hasCapacityFor(effect.request)) this.#outgoing.add(effect.to, effect.request)
         return
       case 'renewed':
         this.#renewed()
@@ -274,7 +274,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   }
 
   /** A proposal beyond this heartbeat's budget is dropped like a lost message, and the proposer repeats it. */
-  #hasRoomFor(request: PaxosRequest): boolean {
+  #hasCapacityFor(request: PaxosRequest): boolean {
     if (request.type !== 'propose') return true
     const { length } = JSON.stringify(request.owner.metadata)
     if (length > this.#metadataLeft) return false
@@ -283,7 +283,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   }
 
   #concerningOwnId(type: ProposerEffect['type']): void {
-    if (type === 'won') this.#life.opened()
+    if (type === 'won') this.#callbacks.opened()
     // This session was silent for so long that another process took the id.
     if (type === 'lost') this.#isDuplicate(0)
   }
@@ -294,9 +294,9 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
   }
 
   #fails(error: MandateError): void {
-    this.#life.fails(this.#life.phase === 'open' ? 'session-lost' : 'refused', error)
+    this.#callbacks.fails(this.#callbacks.phase === 'open' ? 'session-lost' : 'refused', error)
     this.#askToClose()
     this.#outgoing.flush()
-    this.#life.stop()
+    this.#callbacks.stop()
   }
 }

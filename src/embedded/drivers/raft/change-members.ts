@@ -56,7 +56,7 @@ export async function changeMembers(
     refuseOldPeers(answers, leader)
     if (leader !== undefined) {
       // Check this only before the first request, which may itself remove some of the peers.
-      if (!hasAsked) refuseStrangers(leader, add, remove)
+      if (!hasAsked) refuseUnknownPeers(leader, add, remove)
       hasAsked = true
       refuseTwins(leader, add, remove)
       const error = await requestWithin(clock, { timeoutMs: ASK_MS, signal }, (limited) =>
@@ -119,7 +119,7 @@ function refuseOldPeers(answers: readonly PeerStatus[], leader: PeerStatus | und
  * Refuses to replace an unknown peer, because a mistyped id would add a voter instead. If nothing new is added, an
  * unknown id is accepted, since the request may be a repeat.
  */
-function refuseStrangers(
+function refuseUnknownPeers(
   { members }: PeerStatus,
   add: Readonly<Record<string, string>>,
   remove: readonly string[],
@@ -127,9 +127,9 @@ function refuseStrangers(
   const { voters = [], learners = [], wanted = {} } = members ?? {}
   if (Object.keys(add).every((id) => wanted[id] !== undefined)) return
   const known = [...new Set([...voters, ...learners, ...Object.keys(wanted)])]
-  const stranger = remove.find((id) => !known.includes(id))
-  if (stranger !== undefined)
-    throw invalidOption('members', stranger, `one of the members: ${known.toSorted().join(', ')}`)
+  const unknownPeer = remove.find((id) => !known.includes(id))
+  if (unknownPeer !== undefined)
+    throw invalidOption('members', unknownPeer, `one of the members: ${known.toSorted().join(', ')}`)
 }
 
 /** Refuses to add a peer at another peer's address, where it could never start. */

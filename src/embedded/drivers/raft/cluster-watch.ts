@@ -8,57 +8,57 @@ import { membersIn, peerIdOf } from '../../cluster/wire/discovery-messages.ts'
 import type { BackendEnv, BackgroundFailure } from '../../../contract/backend.ts'
 import { pauseAtMost } from '../../../waiting/pause.ts'
 import { quorumFailure, SILENT_MS } from '../embedded/missing-quorum.ts'
-import type { ClusterLives } from './cluster-lives.ts'
+import type { ClusterDrivers } from './cluster-drivers.ts'
 import type { ReplicaProcess } from './replica-process.ts'
-import type { Look, ReplicaSearch } from './replica-search.ts'
+import type { SearchRequest, ReplicaSearch } from './replica-search.ts'
 import { reasonIn } from './view-without-cluster.ts'
 
 /** The pause between two searches of a process that has no cluster. */
 const TICK_MS = 250
 /** The search interval during an outage. It is longer than a change of Raft leader or an admission takes. */
-const OUTAGE_LOOK_MS = 750
+const OUTAGE_POLL_MS = 750
 /** The search interval for a replica that waits for room among the members. */
-const SPARE_LOOK_MS = 2000
+const SPARE_POLL_MS = 2000
 /** The search interval in a healthy cluster, where clients track the voters and voters check for a second cluster. */
-const IDLE_LOOK_MS = 10_000
+const IDLE_POLL_MS = 10_000
 /** A failure that comes back after this time belongs to a new outage. */
 const OUTAGE_GAP_MS = 600_000
 
-interface WatchParts {
+interface WatchDeps {
   readonly cluster: string
   readonly env: BackendEnv
   readonly signal: AbortSignal
   readonly search: ReplicaSearch
-  readonly lives: ClusterLives
+  readonly lives: ClusterDrivers
   memory(): ClusterMemory
   process(): ReplicaProcess | undefined
 }
 
 export class ClusterWatch {
-  readonly #parts: WatchParts
+  readonly #deps: WatchDeps
   /** When each failure last happened, by its text. */
   readonly #reported = new Map<string, number>()
-  #looking: Promise<void> | undefined
-  #lookedAt = -Infinity
+  #polling: Promise<void> | undefined
+  #polledAt = -Infinity
   /** When the peer of this process last had a leader. */
   #ledAt = -Infinity
   /** Since when `problem` has been set. */
   #troubledSince: number | undefined
 
-  constructor(parts: WatchParts) {
-    this.#parts = parts
+  constructor(deps: WatchDeps) {
+    this.#deps = deps
   }
 
   /** Resolves after the signal has aborted. */
   async run(): Promise<void> {
-    const { env, signal, search } = this.#parts
+    const { env, signal, search } = this.#deps
     while (!signal.aborted) {
-      const memory = this.#parts.memory()
+      const memory = this.#deps.memory()
       if (memory.standing?.hasLeader === true) {
         this.#ledAt = this.#now
         memory.settle()
         // A learner that gets a vote should not start a search in the middle of the deploy.
-        if (!this.#isVoter) this.#lookedAt = this.#now
+        if (!this.#isVoter) this.#polledAt = this.#now
       }
       if (this.#isDue) {
         const failure = await this.look().then(
@@ -70,79 +70,79 @@ export class ClusterWatch {
       this.#reportProblem()
       await pauseAtMost(env.clock, TICK_MS, signal)
     }
-    await this.#looking?.catch(() => undefined)
+    await this.#polling?.catch(() => undefined)
   }
 
   /** Makes the next tick search, because something has changed. */
   lookSoon(): void {
-    this.#lookedAt = -Infinity
+    this.#polledAt = -Infinity
   }
 
   /** Searches now, or waits for the search in progress. */
   look(scope = this.#scope): Promise<void> {
-    this.#looking ??= this.#lookOnce(scope).finally(() => (this.#looking = undefined))
-    return this.#looking
+    this.#polling ??= this.#pollOnce(scope).finally(() => (this.#polling = undefined))
+    return this.#polling
   }
 
   /** Why this replica is not a member of the cluster that runs, although it should be. */
   get notAdmitted(): string | undefined {
-    const process = this.#parts.process()
-    const { fate, standing } = this.#parts.memory()
-    if (process === undefined || fate.is === 'older-release' || standing?.members !== undefined)
+    const process = this.#deps.process()
+    const { fate: condition, standing: memberStatus } = this.#deps.memory()
+    if (process === undefined || condition.is === 'older-release' || memberStatus?.members !== undefined)
       return undefined
     if (!process.replica.isMember)
       return (
         process.replica.shown.waits ??
-        (fate.is === 'led' ? undefined : 'it has not found the Raft leader yet')
+        (condition.is === 'led' ? undefined : 'it has not found the Raft leader yet')
       )
     return `the Raft leader has not admitted this replica yet: check that the others can connect to ${process.address}`
   }
 
   /** Reports each distinct failure once per outage, because its causes often alternate. */
   report(failure: BackgroundFailure): void {
-    if (this.#parts.signal.aborted) return
+    if (this.#deps.signal.aborted) return
     const text = String(failure.error)
     const now = this.#now
     for (const [old, at] of this.#reported) if (now - at > OUTAGE_GAP_MS) this.#reported.delete(old)
-    if (!this.#reported.has(text)) this.#parts.env.report(failure)
+    if (!this.#reported.has(text)) this.#deps.env.report(failure)
     this.#reported.set(text, now)
   }
 
   get #now(): number {
-    return this.#parts.env.clock.monotonicMs()
+    return this.#deps.env.clock.monotonicMs()
   }
 
   get #isVoter(): boolean {
-    const { shown } = this.#parts.process()?.replica ?? {}
-    return shown?.known?.voters.includes(peerIdOf(shown)) === true
+    const { shown: advertised } = this.#deps.process()?.replica ?? {}
+    return advertised?.known?.voters.includes(peerIdOf(advertised)) === true
   }
 
   get #isDue(): boolean {
-    const replica = this.#parts.process()?.replica
-    const { fate, standing } = this.#parts.memory()
-    const idleMs = this.#now - this.#lookedAt
+    const replica = this.#deps.process()?.replica
+    const { fate: condition, standing: memberStatus } = this.#deps.memory()
+    const idleMs = this.#now - this.#polledAt
     if (replica?.isLeaving === true) return true
-    if (standing?.hasLeader === true) return idleMs >= IDLE_LOOK_MS
-    if (replica?.isMember === true || fate.is === 'uncertain')
-      return Math.min(idleMs, this.#now - this.#ledAt) >= OUTAGE_LOOK_MS
-    if (replica !== undefined) return fate.is !== 'led' || idleMs >= SPARE_LOOK_MS
-    return (fate.is !== 'led' && fate.is !== 'older-release') || idleMs >= IDLE_LOOK_MS
+    if (memberStatus?.hasLeader === true) return idleMs >= IDLE_POLL_MS
+    if (replica?.isMember === true || condition.is === 'uncertain')
+      return Math.min(idleMs, this.#now - this.#ledAt) >= OUTAGE_POLL_MS
+    if (replica !== undefined) return condition.is !== 'led' || idleMs >= SPARE_POLL_MS
+    return (condition.is !== 'led' && condition.is !== 'older-release') || idleMs >= IDLE_POLL_MS
   }
 
-  get #scope(): Look['scope'] {
-    if (this.#parts.memory().standing?.hasLeader === true) return 'all'
+  get #scope(): SearchRequest['scope'] {
+    if (this.#deps.memory().standing?.hasLeader === true) return 'all'
     // Each question costs a handshake. A replica that joins needs all answers only to learn its own address.
     const isStuck = this.#now - (this.#troubledSince ?? this.#now) >= SILENT_MS
-    const isBootstrapping = this.#parts.memory().fate.is === 'lost'
+    const isBootstrapping = this.#deps.memory().fate.is === 'lost'
     return isStuck || isBootstrapping ? 'leader' : 'voters'
   }
 
-  async #lookOnce(scope: Look['scope']): Promise<void> {
-    const { search, lives, signal } = this.#parts
-    const process = this.#parts.process()
-    const memory = this.#parts.memory()
+  async #pollOnce(scope: SearchRequest['scope']): Promise<void> {
+    const { search, lives: drivers, signal } = this.#deps
+    const process = this.#deps.process()
+    const memory = this.#deps.memory()
     const { proposal = null, isMember = false } = process?.replica ?? {}
-    this.#lookedAt = this.#now
+    this.#polledAt = this.#now
     await search.look({
       scope,
       proposal,
@@ -154,48 +154,48 @@ export class ClusterWatch {
     try {
       if (process === undefined) return void memory.saw(view)
       const { replica } = process
-      const { shown } = replica
-      process.address = [process.address, ...named].find((at) => isAt(at, shown, view)) ?? process.address
+      const { shown: advertised } = replica
+      process.address =
+        [process.address, ...named].find((at) => isAt(at, advertised, view)) ?? process.address
       replica.saw(view, named)
       if (replica.isLeaving) this.lookSoon()
     } finally {
-      await lives.follow()
+      await drivers.follow()
     }
-    this.#noteAddresses()
+    this.#recordAddresses()
   }
 
   /**
    * Updates the peer's addresses from the search, because a leaderless peer may be new or the others may have moved.
    */
-  #noteAddresses(): void {
-    const { lives, search } = this.#parts
-    const { known, standing } = this.#parts.memory()
-    const book = lives.member?.book
+  #recordAddresses(): void {
+    const { lives: drivers, search } = this.#deps
+    const { known, standing: memberStatus } = this.#deps.memory()
+    const book = drivers.member?.book
     if (book === undefined || known === null) return
     const answering = membersIn(search.view, known.plan)
     for (const { id, storageId, address } of known.members) {
       const found = answering.find(({ replica }) => replica.storageId === storageId)
       if (found !== undefined)
         book.met(id, isAt(address, found.replica, search.view) ? address : found.address)
-      else if (standing?.members === undefined && known.voters.includes(id)) book.heardOf(id, address)
+      else if (memberStatus?.members === undefined && known.voters.includes(id)) book.heardOf(id, address)
     }
   }
 
   get #problem(): string | undefined {
-    const { search, cluster } = this.#parts
-    const { fate } = this.#parts.memory()
-    if (fate.is === 'uncertain') return recoveryAdvice(fate.missing)
-    if (fate.is !== 'lost') return this.notAdmitted
+    const { search, cluster } = this.#deps
+    const { fate: condition } = this.#deps.memory()
+    if (condition.is === 'uncertain') return recoveryAdvice(condition.missing)
+    if (condition.is !== 'lost') return this.notAdmitted
     // The failure of the lookup is the better explanation.
     if (search.failure !== undefined) return undefined
-    return `no cluster yet: ${this.#parts.process()?.replica.shown.waits ?? reasonIn(search.view, cluster)}`
+    return `no cluster yet: ${this.#deps.process()?.replica.shown.waits ?? reasonIn(search.view, cluster)}`
   }
 
   #reportProblem(): void {
     const problem = this.#problem
     if (problem === undefined) {
-      if (this.#troubledSince !== undefined && this.#parts.search.failure === undefined)
-        this.#reported.clear()
+      if (this.#troubledSince !== undefined && this.#deps.search.failure === undefined) this.#reported.clear()
       this.#troubledSince = undefined
       return
     }

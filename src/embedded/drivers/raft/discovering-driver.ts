@@ -1,5 +1,5 @@
 /**
- * Raft without a fixed list of peers. `ClusterWatch` finds the cluster, `ClusterLives` runs a `RaftDriver` for it, and
+ * Raft without a fixed list of peers. `ClusterWatch` finds the cluster, `ClusterDrivers` runs a `RaftDriver` for it, and
  * this driver passes each call on to that one.
  */
 import { ClusterMemory } from '../../cluster/discovery/cluster-memory.ts'
@@ -30,7 +30,7 @@ import type { Connector } from '../../../seams/connector.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import { pause } from '../../../waiting/pause.ts'
 import type { ClusterView, StatusRequest } from '../embedded/cluster-view.ts'
-import { ClusterLives, noCluster, type ClusterLivesOptions } from './cluster-lives.ts'
+import { ClusterDrivers, noCluster, type ClusterDriversOptions } from './cluster-drivers.ts'
 import { ClusterWatch } from './cluster-watch.ts'
 import { raftCapabilities } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
@@ -43,7 +43,7 @@ const HANDOVER_POLL_MS = 20
 /** How often a replica asks again for a lease that is not in force yet. */
 const LEASE_RETRY_MS = 500
 
-export interface DiscoveringOptions extends ClusterLivesOptions {
+export interface DiscoveringOptions extends ClusterDriversOptions {
   readonly cluster: string
   readonly timing: Timing
   /** The longest lease that this replica asks its cluster to grant. */
@@ -58,14 +58,14 @@ export interface DiscoveringOptions extends ClusterLivesOptions {
 export class DiscoveringDriver implements BackendDriver {
   readonly capabilities: BackendCapabilities
   readonly memo: Memo = {
-    read: async (election, o) => (await this.#lives.next(o)).memo.read(election, o),
-    write: async (election, change, o) => (await this.#lives.next(o)).memo.write(election, change, o),
+    read: async (election, o) => (await this.#drivers.next(o)).memo.read(election, o),
+    write: async (election, change, o) => (await this.#drivers.next(o)).memo.write(election, change, o),
   }
   readonly #options: DiscoveringOptions
   readonly #env: BackendEnv
   readonly #closed = new AbortController()
   readonly #search: ReplicaSearch
-  readonly #lives: ClusterLives
+  readonly #drivers: ClusterDrivers
   readonly #watch: ClusterWatch
   #memory: ClusterMemory
   /** Undefined if this process is a client, or has not started yet. */
@@ -76,17 +76,17 @@ export class DiscoveringDriver implements BackendDriver {
     const { cluster, timing, lookUp, connector } = options
     const { clock } = env
     const { signal } = this.#closed
-    const parts = { env, signal, memory: () => this.#memory, process: () => this.#process }
+    const deps = { env, signal, memory: () => this.#memory, process: () => this.#process }
     this.capabilities = raftCapabilities(timing)
     this.#options = options
     this.#env = env
     this.#memory = new ClusterMemory({ cluster, clock }, null)
     this.#search = new ReplicaSearch({ cluster, lookUp, connector, clock, signal })
-    this.#lives = new ClusterLives(options, {
-      ...parts,
+    this.#drivers = new ClusterDrivers(options, {
+      ...deps,
       report: (during, error) => this.#watch.report({ during, error }),
     })
-    this.#watch = new ClusterWatch({ ...parts, cluster, search: this.#search, lives: this.#lives })
+    this.#watch = new ClusterWatch({ ...deps, cluster, search: this.#search, lives: this.#drivers })
   }
 
   async start(): Promise<void> {
@@ -94,7 +94,7 @@ export class DiscoveringDriver implements BackendDriver {
     this.#memory = this.#process?.replica.memory ?? this.#memory
     try {
       // A member votes as soon as it is back, whether or not the others can be found.
-      await this.#lives.follow()
+      await this.#drivers.follow()
     } catch (error) {
       await this.#process?.close()
       throw error
@@ -104,12 +104,12 @@ export class DiscoveringDriver implements BackendDriver {
 
   async close(): Promise<void> {
     const replica = this.#process?.replica
-    const toTell = replica && (await this.#handOver(replica))
+    const toNotify = replica && (await this.#handOver(replica))
     this.#closed.abort()
     await this.#watching
     try {
-      await this.#lives.close()
-      if (replica && toTell) await this.#search.sayGoodbye(toTell, replica.shown.storageId)
+      await this.#drivers.close()
+      if (replica && toNotify) await this.#search.sayGoodbye(toNotify, replica.shown.storageId)
     } finally {
       await this.#process?.close()
     }
@@ -127,11 +127,11 @@ export class DiscoveringDriver implements BackendDriver {
     const limit = clock.monotonicMs() + HANDOVER_MS
     while (memory.standing?.mayExit === false && clock.monotonicMs() < limit)
       await pause(clock, HANDOVER_POLL_MS)
-    const { shown } = replica
+    const { shown: advertised } = replica
     if (memory.standing?.isReleased === true) replica.wasRemoved()
-    if (!replica.isMember || shown.hasDisk) return undefined
-    const { [peerIdOf(shown)]: _, ...others } =
-      this.#lives.member?.book.addresses(memory.known?.members ?? []) ?? {}
+    if (!replica.isMember || advertised.hasDisk) return undefined
+    const { [peerIdOf(advertised)]: _, ...others } =
+      this.#drivers.member?.book.addresses(memory.known?.members ?? []) ?? {}
     return Object.values(others)
   }
 
@@ -152,14 +152,14 @@ export class DiscoveringDriver implements BackendDriver {
       throw new MandateError(code, message, details)
     }
     for (;;) {
-      const driver = await this.#lives.next(o)
+      const driver = await this.#drivers.next(o)
       try {
         return await driver.open(request, o)
       } catch (error) {
         // The lease of a replica comes into force when it is admitted.
         if (isReplica && isMandateError(error, 'LIMIT_EXCEEDED') && error.details.limit === 'leaseMs')
           await pause(this.#env.clock, LEASE_RETRY_MS, o.signal)
-        else if (this.#lives.driver === driver || o.signal?.aborted === true) throw error
+        else if (this.#drivers.driver === driver || o.signal?.aborted === true) throw error
       }
     }
   }
@@ -171,11 +171,11 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   #observe(election: string, on: ObserveEvents): Observation {
-    const observation = this.#lives.observe(election, on)
-    if (this.#lives.driver !== undefined) return observation
+    const observation = this.#drivers.observe(election, on)
+    if (this.#drivers.driver !== undefined) return observation
     let isOpen = true
-    const tell = (): void => {
-      if (!isOpen || this.#lives.driver !== undefined) return
+    const emit = (): void => {
+      if (!isOpen || this.#drivers.driver !== undefined) return
       const {
         answers,
         silent,
@@ -184,7 +184,7 @@ export class DiscoveringDriver implements BackendDriver {
       on.unknown(noCluster(reason, answers.length === 0 ? commonKind(silent) : undefined))
     }
     // A CLI command asks right after it starts, so wait for the first search to find the cluster.
-    void this.#watch.look().then(tell, tell)
+    void this.#watch.look().then(emit, emit)
     return {
       close: () => {
         isOpen = false
@@ -194,21 +194,21 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   async requestHandover(request: OperatorRequest, o: Cancellable): Promise<'told' | 'no-such-candidate'> {
-    return (await this.#lives.next(o)).requestHandover(request, o)
+    return (await this.#drivers.next(o)).requestHandover(request, o)
   }
 
   async releaseSession(ticket: SessionTicket, o: Cancellable): Promise<'released' | 'gone'> {
-    return (await this.#lives.next(o)).releaseSession(ticket, o)
+    return (await this.#drivers.next(o)).releaseSession(ticket, o)
   }
 
   async status(request: StatusRequest): Promise<ClusterView> {
     // A client's usual search covers only its cluster's voters, and would miss a second cluster.
     const scope = this.#process === undefined ? 'all' : undefined
     if (this.#memory.standing === undefined) await settledOrAborted(this.#watch.look(scope), request.signal)
-    const { driver } = this.#lives
+    const { driver } = this.#drivers
     if (driver === undefined || this.#memory.fate.is === 'lost') return this.#statusWithoutCluster()
     const view = await driver.status(request)
-    const { fate } = this.#memory
+    const { fate: condition } = this.#memory
     const { notAdmitted } = this.#watch
     const plans = plansIn(replicasIn(this.#search.view)).filter(
       ({ cluster }) => cluster === this.#options.cluster,
@@ -217,7 +217,7 @@ export class DiscoveringDriver implements BackendDriver {
       ...view,
       isDiscovered: true,
       ...(plans.length > 1 && { rivals: plans.map(({ members }) => members.map(({ id }) => id)) }),
-      ...(fate.is === 'uncertain' && { lostMajority: recoveryAdvice(fate.missing) }),
+      ...(condition.is === 'uncertain' && { lostMajority: recoveryAdvice(condition.missing) }),
       ...(notAdmitted !== undefined && { notAdmitted }),
     }
   }

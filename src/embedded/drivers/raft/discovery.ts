@@ -11,7 +11,7 @@ import { kindOf } from '../../../errors.ts'
 import type { Timing } from '../../../lease/timing.ts'
 import type { Connector } from '../../../seams/connector.ts'
 import type { BackendEnv } from '../../../contract/backend.ts'
-import type { LocalMember } from './cluster-lives.ts'
+import type { LocalMember } from './cluster-drivers.ts'
 import { DiscoveringDriver } from './discovering-driver.ts'
 import { RaftDriver, type RaftDriverOptions, type RaftEdges } from './driver.ts'
 import { startReplica, type ReplicaProcess, type ReplicaProcessOptions } from './replica-process.ts'
@@ -119,7 +119,7 @@ function connectTo(
   }
 }
 
-interface MemberParts {
+interface MemberDeps {
   /** The cluster's initial members, which apply until its log has a roster. */
   readonly first: KnownCluster
   readonly process: ReplicaProcess
@@ -127,7 +127,7 @@ interface MemberParts {
 }
 
 function localMember(
-  { first: { plan, members }, process, changed }: MemberParts,
+  { first: { plan, members }, process, changed }: MemberDeps,
   settings: DiscoverySettings,
   { connector, tap }: DiscoveryEdges,
   env: BackendEnv,
@@ -154,7 +154,7 @@ function localMember(
       isStopping: replica.isStopping,
     }),
     copyMemos: (voters) => driver.copyMemos(voters),
-    attach: (standing) => void (replica.memory.standing = standing),
+    attach: (memberStatus) => void (replica.memory.standing = memberStatus),
   }
   const peer: RaftEdges['peer'] = {
     self,

@@ -71,7 +71,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
     const listed = Object.keys(options.listed ?? options.peers)
     const { firstAmong = (peers) => peers } = options
     const firstVoters = (): readonly string[] | undefined => firstAmong(listed)
-    const founding =
+    const bootstrap =
       options.isFounded === true
         ? undefined
         : {
@@ -82,7 +82,8 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
               return firstVoters() ?? []
             },
           }
-    const start = peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, founding }))
+    const start =
+      peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, founding: bootstrap }))
     super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = raftCapabilities(options.timing)
     this.#options = options
@@ -117,8 +118,8 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
       report: (failure) => this.env.report(failure),
       ask: (leader, { add, remove }, cancellable) => {
         const message = { type: 'change-members', id: 1, add, remove } as const
-        const answer = (told: GatewayMessage): ErrorReply | null | undefined =>
-          told.type === 'members-answer' ? told.error : undefined
+        const answer = (reply: GatewayMessage): ErrorReply | null | undefined =>
+          reply.type === 'members-answer' ? reply.error : undefined
         return this.question({ message, answer }, cancellable, 'operator', leader)
       },
     }

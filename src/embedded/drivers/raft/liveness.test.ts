@@ -75,11 +75,11 @@ describe('RaftLiveness', () => {
     const { clock, liveness, sent, renewed } = scene()
     clock.advance(1950)
     expect(sent.at(-1)).toMatchObject({ at: 1900, patient: true })
-    const told = renewed.length
+    const reported = renewed.length
     liveness.holds = true
     expect(sent.at(-1)).toMatchObject({ at: 1950, patient: false })
     clock.advance(0)
-    expect(renewed.length).toBe(told + 1)
+    expect(renewed.length).toBe(reported + 1)
     clock.advance(1000)
     expect(sent.slice(-10).every(({ patient }) => !patient)).toBe(true)
     liveness.holds = false

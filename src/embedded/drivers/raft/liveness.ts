@@ -147,12 +147,12 @@ export class RaftLiveness {
   }
 
   #keepalive(holder: Holder<Instant>, sequence: number): Omit<Keepalive, 'type' | 'session'> {
-    const patient = !this.#holds && sequence > PROMPT_EVERY && sequence % PROMPT_EVERY !== 0
+    const mayDelayAck = !this.#holds && sequence > PROMPT_EVERY && sequence % PROMPT_EVERY !== 0
     const configuration = knownConfiguration(holder)
     return {
       epoch: holder.epoch,
       sequence,
-      ...(patient ? { patient } : {}),
+      ...(mayDelayAck ? { patient: mayDelayAck } : {}),
       ...(configuration === undefined ? {} : { configuration }),
     }
   }

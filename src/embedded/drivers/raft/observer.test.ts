@@ -7,7 +7,7 @@ import { RaftObserver } from './observer.ts'
 function scene(timeoutMs: number | null = null) {
   const clock = manualClock()
   const sent: HolderMessage[] = []
-  const told: string[] = []
+  const reported: string[] = []
   const left: string[] = []
   let gateway!: GatewayLinkEvents
   const observer = new RaftObserver({
@@ -31,15 +31,15 @@ function scene(timeoutMs: number | null = null) {
       unknown: () => into.push('unknown'),
     })
   }
-  observe('job', told)
-  return { clock, observer, observe, gateway, sent, told, left }
+  observe('job', reported)
+  return { clock, observer, observe, gateway, sent, told: reported, left }
 }
 
 const observed = (token: bigint) =>
   ({ type: 'observed', id: 1, state: { is: 'led', id: 'a', token, metadata: {} } }) as const
 
 it('asks again after each change of gateway, and never reports an older leader', () => {
-  const { gateway, sent, told } = scene()
+  const { gateway, sent, told: reported } = scene()
   gateway.up()
   gateway.message(observed(7n))
   gateway.down('connection closed')
@@ -48,20 +48,20 @@ it('asks again after each change of gateway, and never reports an older leader',
   gateway.message(observed(7n))
   gateway.message(observed(9n))
   expect(sent.map(({ type }) => type)).toEqual(['observe', 'observe'])
-  expect(told).toEqual(['led 7', 'unknown', 'led 7', 'led 9'])
+  expect(reported).toEqual(['led 7', 'unknown', 'led 7', 'led 9'])
 })
 
 it('reports once that the state is unknown when no peer answers, also to later observers', async () => {
-  const { gateway, told, observe } = scene()
+  const { gateway, told: reported, observe } = scene()
   gateway.down('no peer answers')
   gateway.down('no peer answers')
-  expect(told).toEqual(['unknown'])
+  expect(reported).toEqual(['unknown'])
   const late: string[] = []
   observe('other', late)
   expect(late).toEqual([])
   await Promise.resolve()
   expect(late).toEqual(['unknown'])
-  expect(told).toEqual(['unknown'])
+  expect(reported).toEqual(['unknown'])
 })
 
 it('changes its gateway when that one does not know the state', () => {
@@ -72,13 +72,13 @@ it('changes its gateway when that one does not know the state', () => {
 })
 
 it('notices when the only gateway is silent, and when it answers again', () => {
-  const { clock, gateway, sent, told, left, observer } = scene(100)
+  const { clock, gateway, sent, told: reported, left, observer } = scene(100)
   gateway.up()
   gateway.message(observed(7n))
   clock.advance(150)
-  expect(told).toEqual(['led 7'])
+  expect(reported).toEqual(['led 7'])
   clock.advance(100)
-  expect(told).toEqual(['led 7', 'unknown'])
+  expect(reported).toEqual(['led 7', 'unknown'])
   expect(left).toHaveLength(1)
   sent.length = 0
   gateway.message({ type: 'status', id: 0, status: {} as never })
@@ -88,7 +88,7 @@ it('notices when the only gateway is silent, and when it answers again', () => {
 })
 
 it('leaves a peer without data, and asks it again once it has a term', () => {
-  const { clock, gateway, sent, told, left } = scene(100)
+  const { clock, gateway, sent, told: reported, left } = scene(100)
   const answer = (term: number): void => {
     clock.advance(100)
     gateway.message({ type: 'status', id: 0, status: { peer: 'a', term } as never })
@@ -96,9 +96,9 @@ it('leaves a peer without data, and asks it again once it has a term', () => {
   gateway.up()
   answer(0)
   // Another peer may know the state.
-  expect([told, left.length]).toEqual([[], 1])
+  expect([reported, left.length]).toEqual([[], 1])
   answer(0)
-  expect(told).toEqual(['unknown'])
+  expect(reported).toEqual(['unknown'])
   expect(left[0]).toContain("peer 'a' has no data")
   answer(1)
   expect(sent.map(({ type }) => type)).toEqual(['observe', 'status', 'status', 'status', 'observe'])

@@ -69,7 +69,7 @@ export class RaftObserver implements ClusterObserver {
     const observed = { election, newest: -1n, isUnknown: false }
     this.#observed.set(id, observed)
     if (this.#isUp) this.#link.send({ type: 'observe', id, election })
-    else this.#tellProblem(observed)
+    else this.#emitProblem(observed)
   }
 
   #end(election: string): void {
@@ -92,7 +92,7 @@ export class RaftObserver implements ClusterObserver {
     this.#isUp = false
     if (this.#problem !== null || this.#isSkipping) return
     this.#problem = { kind, reason }
-    for (const observed of this.#observed.values()) this.#tellProblem(observed)
+    for (const observed of this.#observed.values()) this.#emitProblem(observed)
   }
 
   #leave(reason: string): void {
@@ -108,12 +108,12 @@ export class RaftObserver implements ClusterObserver {
     this.#isSkipping = false
   }
 
-  #tellProblem(observed: Observed): void {
-    if (this.#problem !== null) this.#tell(observed, { is: 'unknown', ...this.#problem })
+  #emitProblem(observed: Observed): void {
+    if (this.#problem !== null) this.#emit(observed, { is: 'unknown', ...this.#problem })
   }
 
   /** Reports once that the state is unknown, whichever gateway reports it. */
-  #tell(observed: Observed, state: ObservedState): void {
+  #emit(observed: Observed, state: ObservedState): void {
     const isUnknown = state.is === 'unknown'
     if (isUnknown && observed.isUnknown) return
     observed.isUnknown = isUnknown
@@ -150,7 +150,7 @@ export class RaftObserver implements ClusterObserver {
       observed.newest = state.token
     }
     if (state.is !== 'unknown') this.#link.served?.()
-    this.#tell(observed, state)
+    this.#emit(observed, state)
     // Another gateway may know more.
     if (state.is === 'unknown') this.#link.change(state.reason)
   }

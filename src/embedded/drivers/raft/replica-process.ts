@@ -5,7 +5,7 @@ import { Replica } from '../../cluster/discovery/replica.ts'
 import type { ReplicaOptions } from '../../cluster/discovery/replica-options.ts'
 import { peerIdOf, type ClusterPlan } from '../../cluster/wire/discovery-messages.ts'
 import { mayActAs } from '../../cluster/links/identity.ts'
-import { PeerListener, type AnswerQuestion } from '../../cluster/links/listener.ts'
+import { PeerListener, type DiscoveryHandler } from '../../cluster/links/listener.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
 import { openReplicaFolder } from '../../cluster/log/replica-folder.ts'
 import type { LogRecord } from '../../cluster/wire/messages.ts'
@@ -30,7 +30,7 @@ export interface ReplicaProcess {
   readonly listener: LastingListener
   /** Where the others reach it: the address at which it has found itself, or else that of its listener. */
   address: string
-  readonly asked: AnswerQuestion
+  readonly asked: DiscoveryHandler
   /** Answers replicas that look for others, until a cluster takes over the port. */
   listen(): Promise<void>
   /** `cluster` is the id used in handshakes. */
@@ -57,7 +57,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       hasDisk: folder !== undefined,
       save: (saved) => folder?.save(saved),
     })
-    const asked: AnswerQuestion = ({ proposal, bootstrap, news, recover }, identity) => {
+    const onRequest: DiscoveryHandler = ({ proposal, bootstrap, news, recover }, identity) => {
       try {
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
         if (bootstrap) replica.found()
@@ -77,8 +77,8 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         ? `replica '${id}' is in no cluster yet: ${replica.shown.waits ?? 'it is looking for one'}`
         : `replica '${id}' has no vote, because it has no data of this cluster`
     const refuse = () => ({ code: 'BACKEND_UNAVAILABLE', message: waits() }) as const
-    let told: string | undefined
-    const door = new PeerListener({
+    let lastReported: string | undefined
+    const peerListener = new PeerListener({
       listen,
       connector: listener,
       clock,
@@ -86,22 +86,22 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       events: {
         peer: refuse,
         client: refuse,
-        asked,
+        asked: onRequest,
         turnedAway: (remote, { code, message }) => {
-          if (told === message || code === 'TIMEOUT' || code === 'BACKEND_UNAVAILABLE') return
-          told = message
+          if (lastReported === message || code === 'TIMEOUT' || code === 'BACKEND_UNAVAILABLE') return
+          lastReported = message
           report({ during: 'handshakes', error: new Error(`${remote}: ${message}`) })
         },
         failed: (error) => report({ during: 'accepting connections', error }),
       },
     })
-    await door.start()
+    await peerListener.start()
     return {
       replica,
       listener,
-      asked,
+      asked: onRequest,
       address: listener.address,
-      listen: () => door.start(),
+      listen: () => peerListener.start(),
       storageFor: (plan, name) => {
         if (folder === undefined) return ramStorage({ clock, random })
         const storage = logStorage({
@@ -129,7 +129,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       },
       hasBegun: () => folder?.logBegun(),
       close: async () => {
-        await door.close()
+        await peerListener.close()
         await listener.close()
         await folder?.close()
       },

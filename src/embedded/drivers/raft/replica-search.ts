@@ -1,5 +1,5 @@
 /** Looks up where the replicas are, and asks each who it is. */
-import { askReplica, askReplicas, type Asking } from '../../cluster/discovery/ask-replica.ts'
+import { askReplica, askReplicas, type DiscoveryOptions } from '../../cluster/discovery/ask-replica.ts'
 import type { LookUp } from '../../cluster/tcp/look-up.ts'
 import type { Answer, ClusterPlan, KnownCluster, View } from '../../cluster/wire/discovery-messages.ts'
 import { MandateError } from '../../../errors.ts'
@@ -27,7 +27,7 @@ export interface SearchOptions {
   readonly signal: AbortSignal
 }
 
-export interface Look {
+export interface SearchRequest {
   /**
    * - `voters`: ask the known voters, and continue as for `leader` if none has a leader.
    * - `leader`: ask all replicas, until one of them follows a leader.
@@ -61,20 +61,20 @@ export class ReplicaSearch {
     this.#options = options
   }
 
-  async look(look: Look): Promise<void> {
-    const { members = [], voters = [] } = look.known ?? {}
-    if (look.scope === 'voters' && members.length > 0) {
+  async look(request: SearchRequest): Promise<void> {
+    const { members = [], voters = [] } = request.known ?? {}
+    if (request.scope === 'voters' && members.length > 0) {
       const addresses = members.flatMap(({ id, address }) => (voters.includes(id) ? address : []))
-      const view = await this.#ask(addresses, look)
+      const view = await this.#ask(addresses, request)
       if ([...view.values()].some((answer) => this.#hasLeader(answer))) {
         this.#unread = this.failure = undefined
         return this.#found(view, [])
       }
     }
-    const names = await this.#names(look.needsNames)
+    const names = await this.#names(request.needsNames)
     this.#lastNames = names ?? this.#lastNames
     this.#found(
-      await this.#ask([...this.#lastNames, ...members.map(({ address }) => address)], look),
+      await this.#ask([...this.#lastNames, ...members.map(({ address }) => address)], request),
       names ?? [],
     )
   }
@@ -83,16 +83,16 @@ export class ReplicaSearch {
   async sayGoodbye(addresses: readonly string[], storageId: string): Promise<void> {
     const { connector, clock, lookUp } = this.#options
     const named = await answerWithin(lookUp(), [], { clock, ms: GOODBYE_LOOK_UP_MS }).catch(() => [])
-    const question = { proposal: null, bootstrap: false, news: { storageId, isStopping: true } }
-    await askReplicas([...addresses, ...named], { connector, clock, question })
+    const request = { proposal: null, bootstrap: false, news: { storageId, isStopping: true } }
+    await askReplicas([...addresses, ...named], { connector, clock, question: request })
   }
 
   /** An old address may belong to another cluster by now. That is a mistake only if `discover` names it. */
   #found(view: View, names: readonly string[]): void {
-    const isStranger = (address: string, answer: Answer): boolean =>
+    const isMismatched = (address: string, answer: Answer): boolean =>
       answer.is === 'replica' && answer.replica.cluster !== this.#options.cluster && !names.includes(address)
     this.view = new Map(
-      [...view].map(([at, answer]) => [at, isStranger(at, answer) ? { is: 'refused' } : answer]),
+      [...view].map(([at, answer]) => [at, isMismatched(at, answer) ? { is: 'refused' } : answer]),
     )
     this.named = new Set(names)
     for (const address of this.#silent.keys()) if (!view.has(address)) this.#silent.delete(address)
@@ -129,33 +129,33 @@ export class ReplicaSearch {
     return answer.is === 'replica' && answer.replica.cluster === cluster && answer.replica.hasLeader === true
   }
 
-  #ask(addresses: readonly string[], { scope, proposal }: Look): Promise<View> {
+  #ask(addresses: readonly string[], { scope, proposal }: SearchRequest): Promise<View> {
     const { connector, clock, signal } = this.#options
     const enough = deferred<void>()
-    const ask = async (address: string, asking: Asking): Promise<Answer> => {
-      const asked = this.#askOne(address, asking)
+    const ask = async (address: string, options: DiscoveryOptions): Promise<Answer> => {
+      const asked = this.#askOne(address, options)
       const answer = await Promise.race([asked, enough.promise])
       if (answer === undefined) return answerWithin(asked, NOT_AWAITED, { clock, ms: STRAGGLER_MS })
       if (scope !== 'all' && this.#hasLeader(answer)) enough.resolve()
       return answer
     }
-    const question = { proposal, bootstrap: false }
-    return settledOrAborted(askReplicas(addresses, { connector, clock, question }, ask), signal)
+    const request = { proposal, bootstrap: false }
+    return settledOrAborted(askReplicas(addresses, { connector, clock, question: request }, ask), signal)
   }
 
   /** A deleted pod's address stays silent, so only one search waits for it. A late answer makes searches wait again. */
-  async #askOne(address: string, asking: Asking): Promise<Answer> {
+  async #askOne(address: string, options: DiscoveryOptions): Promise<Answer> {
     const silence = this.#silent.get(address)
     // Node.js accepts one connection in each turn, so further questions would only queue up.
     if (silence !== undefined && this.#asked.has(address)) return silence
     this.#asked.add(address)
-    const asked = askReplica(address, asking).then((answer) => {
+    const asked = askReplica(address, options).then((answer) => {
       this.#asked.delete(address)
       if (answer.is !== 'silent') this.#silent.delete(address)
       else if (silence === undefined || this.#silent.has(address)) this.#silent.set(address, answer)
       return answer
     })
     if (silence === undefined) return asked
-    return answerWithin(asked, silence, { clock: asking.clock, ms: STRAGGLER_MS })
+    return answerWithin(asked, silence, { clock: options.clock, ms: STRAGGLER_MS })
   }
 }

@@ -21,7 +21,7 @@ function openSession(
   /** The requests of each batch that was sent. */
   const batches: string[] = []
   let events!: GatewayLinkEvents
-  const tell = (message: GatewayMessage): Promise<void> => {
+  const emit = (message: GatewayMessage): Promise<void> => {
     events.message(message)
     return microtasks()
   }
@@ -30,7 +30,7 @@ function openSession(
     if (message.type !== 'keepalive') return
     const { session, epoch, sequence } = message
     const ack = { type: 'keepalive-ack', session, epoch, sequence, voter: 'a', voterIncarnation: 1 } as const
-    queueMicrotask(() => void tell({ type: 'support', message: ack }))
+    queueMicrotask(() => void emit({ type: 'support', message: ack }))
   }
   const on: SessionEvents = {
     renewed: () => void (known !== undefined && story.push('renewed')),
@@ -76,13 +76,13 @@ function openSession(
     return { claim, cancel: () => cancelled.abort() }
   }
   const answer = (number: number, ...results: readonly RequestResult[]): Promise<void> =>
-    tell({ type: 'results', session: key, number, results })
-  return { session, key, story, batches, tell, answer, campaign }
+    emit({ type: 'results', session: key, number, results })
+  return { session, key, story, batches, tell: emit, answer, campaign }
 }
 
 describe('a Raft session', () => {
   it("does not mistake a cancelled campaign's answer or grant for those of the next one", async () => {
-    const { session, key, story, batches, tell, answer, campaign } = openSession()
+    const { session, key, story, batches, tell: emit, answer, campaign } = openSession()
     const first = campaign('first')
     await microtasks()
     first.cancel()
@@ -97,10 +97,10 @@ describe('a Raft session', () => {
     await answer(1, { is: 'was-not-holder' })
     await answer(2, { is: 'done' })
     expect(await left).toBe('released')
-    await tell({ type: 'granted', session: key, election: 'e', token: 5n })
+    await emit({ type: 'granted', session: key, election: 'e', token: 5n })
     expect(story).toEqual([])
     await answer(3, { is: 'queued' })
-    await tell({ type: 'granted', session: key, election: 'e', token: 7n })
+    await emit({ type: 'granted', session: key, election: 'e', token: 7n })
     expect(story).toEqual(['second waits', 'second won 7'])
     await session.close({ signal: AbortSignal.abort() })
   })
@@ -118,15 +118,15 @@ describe('a Raft session', () => {
 
   it('ignores messages for the session before it on the same gateway', async () => {
     const earlier = openSession(1)
-    const { session, key, story, tell, answer, campaign } = openSession(2)
+    const { session, key, story, tell: emit, answer, campaign } = openSession(2)
     campaign('candidate')
     await microtasks()
     await answer(1, { is: 'queued' })
-    await tell({ type: 'granted', session: earlier.key, election: 'e', token: 5n })
+    await emit({ type: 'granted', session: earlier.key, election: 'e', token: 5n })
     const error = { code: 'LEADERSHIP_LOST', message: 'silent for its lease' } as const
-    await tell({ type: 'session-ended', session: earlier.key, error })
+    await emit({ type: 'session-ended', session: earlier.key, error })
     expect(story).toEqual(['candidate waits'])
-    await tell({ type: 'granted', session: key, election: 'e', token: 9n })
+    await emit({ type: 'granted', session: key, election: 'e', token: 9n })
     expect(story).toEqual(['candidate waits', 'candidate won 9'])
     for (const one of [earlier.session, session]) await one.close({ signal: AbortSignal.abort() })
   })

@@ -1,12 +1,20 @@
 import { expect, it } from 'vitest'
-import type { Answer, ShownReplica } from '../../cluster/wire/discovery-messages.ts'
+import type { Answer, AdvertisedReplica } from '../../cluster/wire/discovery-messages.ts'
 import { missingQuorum } from '../embedded/missing-quorum.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'
 
 const replica = (id: string, waits: string | null): Answer => {
   const blank = { plan: null, isMember: false, hasDisk: false, highestToken: 0, longestLeaseMs: 0 }
-  const shown: ShownReplica = { ...blank, id, storageId: id, cluster: 'x', expect: 3, startedAt: 0, waits }
-  return { is: 'replica', replica: shown }
+  const advertised: AdvertisedReplica = {
+    ...blank,
+    id,
+    storageId: id,
+    cluster: 'x',
+    expect: 3,
+    startedAt: 0,
+    waits,
+  }
+  return { is: 'replica', replica: advertised }
 }
 const reasonOf = (view: Readonly<Record<string, Answer>>, own?: string): string | undefined =>
   missingQuorum(viewWithoutCluster(new Map(Object.entries(view)), 'x', own))

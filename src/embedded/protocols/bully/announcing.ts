@@ -1,8 +1,8 @@
 /** Announces the start and the end of leaderships to the other peers, until each one acknowledges it. */
 import { majoritySize } from '../quorum/majority.ts'
 import type { PeerId } from '../quorum/types.ts'
-import { noteEpoch, noteFreed, noteWon } from './ballots.ts'
-import { send, tell, type Announcement, type Bully, type Election } from './state.ts'
+import { recordEpoch, recordFreed, recordWon } from './ballots.ts'
+import { send, emit, type Announcement, type Bully, type Election } from './state.ts'
 import type { Freed, Leadership, Message } from './types.ts'
 import { isFreed } from './views.ts'
 
@@ -99,7 +99,7 @@ function answerRequest(bully: Bully, announcement: Announcement): void {
   const { length } = bully.options.voters
   if (request === null || length - missing.size < majoritySize(length)) return
   announcement.request = null
-  tell(bully, request.session, { type: 'known', election: election.name, tag: request.tag })
+  emit(bully, request.session, { type: 'known', election: election.name, tag: request.tag })
 }
 
 /** Resends pending announcements to a peer that was silent for a while and may have missed them. */
@@ -134,9 +134,9 @@ export function onFreed(
 ): void {
   const { leader, vacancy } = election
   const wasLed = leader !== null && !isFreed(bully, election, leader)
-  noteFreed(election, freed)
-  noteEpoch(election, freed.epoch)
-  noteWon(election, won)
+  recordFreed(election, freed)
+  recordEpoch(election, freed.epoch)
+  recordWon(election, won)
   if (!wasLed || !isFreed(bully, election, leader)) return
   if (heir !== null) {
     const until = bully.now + SUCCESSOR_HEARTBEATS * bully.options.heartbeatMs

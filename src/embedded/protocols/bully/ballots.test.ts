@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { noteFreed } from './ballots.ts'
+import { recordFreed } from './ballots.ts'
 import type { Election } from './state.ts'
 
 /** The session `leader` has released epoch 100. */
@@ -10,8 +10,8 @@ function released(): Election {
 
 it('remembers the newest releases when other peers report many older ones', () => {
   const election = released()
-  noteFreed(election, { session: 'attempt', epoch: 101 })
-  for (let epoch = 1; epoch < 100; epoch++) noteFreed(election, { session: `old ${epoch}`, epoch })
+  recordFreed(election, { session: 'attempt', epoch: 101 })
+  for (let epoch = 1; epoch < 100; epoch++) recordFreed(election, { session: `old ${epoch}`, epoch })
   expect(election.freed.size).toBe(32)
   expect(['leader', 'attempt', 'old 99'].map((session) => election.freed.get(session))).toEqual([
     100, 101, 99,
@@ -20,6 +20,6 @@ it('remembers the newest releases when other peers report many older ones', () =
 
 it('remembers the release of the last leader over many failed attempts', () => {
   const election = released()
-  for (let epoch = 101; epoch < 200; epoch++) noteFreed(election, { session: `attempt ${epoch}`, epoch })
+  for (let epoch = 101; epoch < 200; epoch++) recordFreed(election, { session: `attempt ${epoch}`, epoch })
   expect(election.freed.get('leader')).toBe(100)
 })

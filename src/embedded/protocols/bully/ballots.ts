@@ -29,12 +29,12 @@ export function promisedEpoch({ vote, won }: Election): number {
   return Math.max(vote?.ballot.epoch ?? 0, won)
 }
 
-export function noteWon(election: Election, epoch: number): void {
+export function recordWon(election: Election, epoch: number): void {
   election.won = Math.max(election.won, epoch)
-  noteEpoch(election, epoch)
+  recordEpoch(election, epoch)
 }
 
-export function noteEpoch(election: Election, epoch: number): void {
+export function recordEpoch(election: Election, epoch: number): void {
   election.highest = Math.max(election.highest, epoch)
 }
 
@@ -43,7 +43,7 @@ export function noteEpoch(election: Election, epoch: number): void {
  * reporting old releases. It never evicts the last leader's release, since that session may live on and would then be
  * mistaken for the leader forever.
  */
-export function noteFreed({ freed, leader }: Election, { session, epoch }: Freed): void {
+export function recordFreed({ freed, leader }: Election, { session, epoch }: Freed): void {
   if (epoch <= (freed.get(session) ?? 0)) return
   freed.set(session, epoch)
   if (freed.size <= FREED_MAX) return

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { flapped } from './damping.ts'
 import { SmallWorld, type SmallWorldOptions } from '../../../../test/support/bully/small-world.ts'
-import type { SessionNews } from './types.ts'
+import type { SessionNotification } from './types.ts'
 
 /** A world in which all peers campaign for 'e', and one leads. */
 function ledWorld(options: SmallWorldOptions): SmallWorld {
@@ -205,23 +205,23 @@ describe('B5: the same id twice', () => {
   })
 
   /** One of four peers is down, so three have to agree. One of them refuses `refusals` times. */
-  function newsOfTwin(refusals: number): readonly SessionNews[] {
+  function newsOfTwin(refusals: number): readonly SessionNotification[] {
     const world = ledWorld({ peers: 4 })
     world.crash('p04')
     world.run(1_000)
     world.split(['p02'], ['p01', 'p03'])
     const host = { peer: 'p01', incarnation: 1 }
     const twin = { session: 'twin', epoch: 1, id: 'somebody', leaseMs: 300, host }
-    const { news } = world.peer('p01')
-    news.length = 0
+    const { news: notification } = world.peer('p01')
+    notification.length = 0
     world.open('p01', twin)
-    for (let at = 0; at < 10 && news.length === 0; at++) {
+    for (let at = 0; at < 10 && notification.length === 0; at++) {
       const message = { type: 'open-reply', session: 'twin', epoch: 1, is: 'duplicate' } as const
       if (at < refusals) world.feed('p01', { type: 'message', from: 'p02', message })
       else world.heal()
-      world.run(world.heartbeatMs, () => news.length > 0)
+      world.run(world.heartbeatMs, () => notification.length > 0)
     }
-    return news
+    return notification
   }
 
   it('is refused soon if one voter keeps refusing it and no majority can agree', () => {

@@ -15,7 +15,7 @@ import {
   newVacancy,
   send,
   sendToAll,
-  tell,
+  emit,
   type Bully,
   type Election,
   type LocalCandidate,
@@ -23,7 +23,7 @@ import {
 } from './state.ts'
 import type { Ballot, Message } from './types.ts'
 import { holderOf, learnView } from './views.ts'
-import { noteCandidate } from './voting.ts'
+import { recordCandidate } from './voting.ts'
 
 /** How often a candidate defers to a better one per vacancy, so that a slow one cannot block it forever. */
 const DEFERRALS_MAX = 3
@@ -57,7 +57,7 @@ function stopIfReplaced(bully: Bully, election: Election): void {
   const epoch = leading?.wonEpoch ?? 0
   if (leading !== null && epoch < won) {
     election.leading = null
-    tell(bully, leading.candidate.of.session, { type: 'superseded', election: name, epoch })
+    emit(bully, leading.candidate.of.session, { type: 'superseded', election: name, epoch })
   }
   if (round?.phase === 'voting' && round.epoch <= won) giveUp(bully, election)
 }
@@ -153,7 +153,7 @@ export function onAnswer(bully: Bully, from: PeerId, message: Message<'answer'>)
   const election = bully.elections.get(message.election)
   if (election === undefined) return
   learnView(bully, election, message.view)
-  if (message.better !== null) noteCandidate(bully, election, message.better)
+  if (message.better !== null) recordCandidate(bully, election, message.better)
   const { round } = election
   if (round?.phase !== 'asking' && round?.phase !== 'clearing') return
   if (round.number === message.round && round.session === message.session) round.answers.set(from, message)
@@ -166,7 +166,7 @@ function decide(bully: Bully, election: Election, round: Round, local: LocalCand
   const { exclusivity, of } = local.candidate
   if (blockers.some(({ stand }) => stand.exclusivity !== exclusivity && isWanted(bully, election, stand)))
     return refuse(bully, election, local)
-  if (!local.isWaiting) tell(bully, of.session, { type: 'waiting', election: election.name })
+  if (!local.isWaiting) emit(bully, of.session, { type: 'waiting', election: election.name })
   local.isWaiting = true
   // A majority would refuse to withdraw from this session, so wait until it falls silent here.
   if (blockers.some((ballot) => isHeardByMajority(bully, answers, ballot)))
@@ -244,7 +244,7 @@ function win(bully: Bully, election: Election, { epoch }: Round, local: LocalCan
   election.leading = local
   election.round = null
   election.vacancy = newVacancy()
-  tell(bully, stand.of.session, { type: 'granted', election: election.name, epoch, tag })
+  emit(bully, stand.of.session, { type: 'granted', election: election.name, epoch, tag })
   announceLeader(bully, election, { epoch, stand, version: 0 })
 }
 
@@ -292,6 +292,6 @@ function refuse(bully: Bully, election: Election, { candidate }: LocalCandidate)
   giveUp(bully, election)
   election.local.delete(session)
   election.candidates.delete(session)
-  tell(bully, session, { type: 'refused', election: election.name })
+  emit(bully, session, { type: 'refused', election: election.name })
   sendToAll(bully, { type: 'left', election: election.name, session })
 }

@@ -29,9 +29,9 @@ describe('a session that continues in a later epoch', () => {
     stage.hear('p2', { type: 'open', of: factsOf('p2', 2) })
     stage.restart()
     stage.hear('p3', { type: 'withdraw', of: factsOf('p2', 1) })
-    const told = stage.sent.get('reopened p3')
-    if (told?.type !== 'reopened') throw new Error('p3 gets no answer')
-    expect(told.of).toEqual(factsOf('p2', 2))
+    const reported = stage.sent.get('reopened p3')
+    if (reported?.type !== 'reopened') throw new Error('p3 gets no answer')
+    expect(reported.of).toEqual(factsOf('p2', 2))
   })
 
   it('is the target of withdrawal requests for that epoch from then on', () => {

@@ -8,7 +8,7 @@ const names = Array.from({ length: 3 * ROUNDS_MAX }, (_, index) => `e${index}`)
 describe.each([
   { kind: 'with a quorum', World: SmallWorld, question: 'ask' },
   { kind: 'without a quorum', World: ClassicWorld, question: 'election' },
-])('hundreds of elections at once, $kind', ({ World, question }) => {
+])('hundreds of elections at once, $kind', ({ World, question: request }) => {
   function campaigning() {
     const world = new World({ peers: 3 })
     world.run(400)
@@ -19,7 +19,7 @@ describe.each([
 
   it('begin a hundred at a time, and are all won', () => {
     const { world, leaders } = campaigning()
-    expect(world.counts.get(question)).toBe(2 * ROUNDS_MAX)
+    expect(world.counts.get(request)).toBe(2 * ROUNDS_MAX)
     world.run(200)
     expect(leaders()).toEqual(['p03'])
   })

@@ -1,6 +1,6 @@
 /** Handles the requests of this process's sessions about an election. */
 import { announceLeader, free } from './announcing.ts'
-import { electionOf, sendToAll, tell, type Bully } from './state.ts'
+import { electionOf, sendToAll, emit, type Bully } from './state.ts'
 import type { BullyInput } from './types.ts'
 
 type Request<Type extends BullyInput['type']> = Extract<BullyInput, { type: Type }>
@@ -21,7 +21,7 @@ export function onLeave(
 ): void {
   const election = electionOf(bully, name)
   const local = election.local.get(session)
-  if (local === undefined) return tell(bully, session, { type: 'not-holder', election: name, tag })
+  if (local === undefined) return emit(bully, session, { type: 'not-holder', election: name, tag })
   const round = election.round?.session === session ? election.round : null
   const epoch = local.wonEpoch ?? round?.epoch ?? 0
   election.local.delete(session)
@@ -30,7 +30,7 @@ export function onLeave(
   bully.changed.add(election)
   sendToAll(bully, { type: 'left', election: name, session })
   if (epoch > 0) free(bully, election, { session, epoch }, { heir: heir ?? null, request: { session, tag } })
-  else tell(bully, session, { type: 'known', election: name, tag })
+  else emit(bully, session, { type: 'known', election: name, tag })
 }
 
 export function onProclaim(
@@ -40,7 +40,7 @@ export function onProclaim(
   const election = electionOf(bully, name)
   const { leading, leader } = election
   if (leading?.candidate.of.session !== session || leader === null)
-    return tell(bully, session, { type: 'not-holder', election: name, tag })
+    return emit(bully, session, { type: 'not-holder', election: name, tag })
   const { epoch, stand, version } = leader
   const next = { epoch, stand: { ...stand, metadata }, version: version + 1 }
   announceLeader(bully, election, next, { session, tag })

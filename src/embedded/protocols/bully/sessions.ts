@@ -46,7 +46,7 @@ export function isSilent(bully: Bully, session: SessionKey, now = bully.now): bo
 }
 
 /** Whether the session looks silent although this peer has not read its sockets since, as after a pause. */
-export function isSilenceInDoubt(bully: Bully, session: SessionKey): boolean {
+export function isSilenceUnconfirmed(bully: Bully, session: SessionKey): boolean {
   if (!bully.known.has(session) || isProcessDead(bully, session)) return false
   const at = silentAt(bully, session)
   return bully.now >= at && bully.wokenAt < at
@@ -64,7 +64,7 @@ export function silentAt(bully: Bully, session: SessionKey): number {
 }
 
 /** Records that an epoch of the session has ended, so that others can win its elections. */
-export function noteOver(bully: Bully, session: SessionKey, epoch: number): void {
+export function recordOver(bully: Bully, session: SessionKey, epoch: number): void {
   const { over, elections, changed } = bully
   if (epoch <= (over.get(session) ?? 0)) return
   over.delete(session)
@@ -80,7 +80,7 @@ export function noteOver(bully: Bully, session: SessionKey, epoch: number): void
 /** Forgets a session that has closed, and has therefore released everything. */
 export function endSession(bully: Bully, session: SessionKey): void {
   if (bully.over.get(session) === EVERY_EPOCH) return
-  noteOver(bully, session, EVERY_EPOCH)
+  recordOver(bully, session, EVERY_EPOCH)
   forget(bully, session)
   bully.reopened.delete(session)
   stepVoter(bully.voter, { type: 'closed', session }, bully.now)

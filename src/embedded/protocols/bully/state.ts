@@ -17,7 +17,7 @@ import type {
   Leadership,
   Message,
   SessionFacts,
-  SessionNews,
+  SessionNotification,
 } from './types.ts'
 
 /** A session of this process. */
@@ -206,6 +206,6 @@ export function sendToAll(bully: Bully, message: BullyMessage): void {
   for (const peer of bully.options.voters) send(bully, peer, message)
 }
 
-export function tell(bully: Bully, session: SessionKey, news: SessionNews): void {
-  if (bully.local.has(session)) bully.effects.push({ type: 'tell', session, news })
+export function emit(bully: Bully, session: SessionKey, notification: SessionNotification): void {
+  if (bully.local.has(session)) bully.effects.push({ type: 'tell', session, news: notification })
 }

@@ -5,8 +5,8 @@ import { blocking } from './ballots.ts'
 import { advance, onAnswer, onRival, onVoteReply } from './campaign.ts'
 import { onCampaign, onLeave, onProclaim } from './requests.ts'
 import { giveUp } from './retries.ts'
-import { endSession, isSilenceInDoubt, learn } from './sessions.ts'
-import { electionOf, isAway, send, sendToAll, tell, type Bully, type Election } from './state.ts'
+import { endSession, isSilenceUnconfirmed, learn } from './sessions.ts'
+import { electionOf, isAway, send, sendToAll, emit, type Bully, type Election } from './state.ts'
 import {
   onKeepalive,
   onLocalOpen,
@@ -108,7 +108,7 @@ function isPostponed(bully: Bully, message: BullyMessage): boolean {
   const election = bully.elections.get(message.election)
   if (election === undefined) return false
   return blocking(election).some(
-    ({ stand: { exclusivity, of } }) => exclusivity === 'token' && isSilenceInDoubt(bully, of.session),
+    ({ stand: { exclusivity, of } }) => exclusivity === 'token' && isSilenceUnconfirmed(bully, of.session),
   )
 }
 
@@ -118,7 +118,7 @@ function handle(bully: Bully, from: PeerId, message: BullyMessage): void {
       return onKeepalive(bully, from, message)
     case 'keepalive-ack':
     case 'keepalive-refusal':
-      if (message.voter === from) tell(bully, message.session, { type: 'support', reply: message })
+      if (message.voter === from) emit(bully, message.session, { type: 'support', reply: message })
       return
     case 'withdraw':
       return onWithdraw(bully, from, message)

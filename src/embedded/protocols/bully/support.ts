@@ -7,8 +7,8 @@ import type { Keepalive, SessionKey, VoterInput } from '../support/types.ts'
 import { stepVoter } from '../support/voter.ts'
 import { withdrawalResult, withdrew } from '../support/withdrawals.ts'
 import { flapped } from './damping.ts'
-import { EVERY_EPOCH, forgetTheDead, isSilent, learn, noteOver, silentAt } from './sessions.ts'
-import { persist, send, sendToAll, tell, type Bully } from './state.ts'
+import { EVERY_EPOCH, forgetTheDead, isSilent, learn, recordOver, silentAt } from './sessions.ts'
+import { persist, send, sendToAll, emit, type Bully } from './state.ts'
 import type { Message, SessionFacts } from './types.ts'
 
 /** If no majority has agreed after this many repeats, a single refusal rejects the session. */
@@ -33,7 +33,7 @@ export function repeatOpens(bully: Bully): void {
     local.dueAt = bully.now + 2 * bully.options.heartbeatMs
     local.repeats += 1
     if (facts.epoch === 1 && local.repeats > OPEN_REPEATS_MAX && [...opening.values()].includes(false))
-      tell(bully, facts.session, { type: 'duplicate' })
+      emit(bully, facts.session, { type: 'duplicate' })
     for (const peer of bully.options.voters)
       if (opening.get(peer) !== true) send(bully, peer, { type: 'open', of: facts })
   }
@@ -47,8 +47,8 @@ export function onOpenReply(bully: Bully, from: PeerId, reply: Message<'open-rep
   const result = voteResult(bully.configuration, local.opening)
   if (result === 'won') {
     local.opening = null
-    tell(bully, session, { type: 'opened', epoch })
-  } else if (result === 'lost') tell(bully, session, { type: is === 'duplicate' ? 'duplicate' : 'over' })
+    emit(bully, session, { type: 'opened', epoch })
+  } else if (result === 'lost') emit(bully, session, { type: is === 'duplicate' ? 'duplicate' : 'over' })
 }
 
 export function onOpenNeeded(bully: Bully, from: PeerId, { session }: Message<'open-needed'>): void {
@@ -121,7 +121,7 @@ export function onWithdrawAnswer(bully: Bully, from: PeerId, answer: Message<'wi
   withdrew(bully.withdrawals, answer)
   if (withdrawalResult(bully.withdrawals, bully.configuration, session, epoch) !== 'won') return
   bully.clearing.delete(session)
-  noteOver(bully, session, epoch)
+  recordOver(bully, session, epoch)
 }
 
 export function stepSupport(bully: Bully, input: VoterInput): void {

@@ -2,13 +2,13 @@
 import {
   blocking,
   freedIn,
-  noteEpoch,
-  noteFreed,
-  noteWon,
+  recordEpoch,
+  recordFreed,
+  recordWon,
   promisedEpoch,
   withoutMetadata,
 } from './ballots.ts'
-import { endSession, EVERY_EPOCH, isOver, isSilent, learn, noteOver } from './sessions.ts'
+import { endSession, EVERY_EPOCH, isOver, isSilent, learn, recordOver } from './sessions.ts'
 import type { Bully, Election } from './state.ts'
 import type { Ballot, Reasons, VoterView } from './types.ts'
 
@@ -55,15 +55,15 @@ export function viewOf(bully: Bully, election: Election): VoterView {
 
 export function learnView(bully: Bully, election: Election, view: VoterView): void {
   learnReasons(bully, election, view)
-  noteEpoch(election, view.promised)
+  recordEpoch(election, view.promised)
   for (const { stand } of view.held) learn(bully, stand.of)
 }
 
 export function learnReasons(bully: Bully, election: Election, { won, withdrawn, freed }: Reasons): void {
-  noteWon(election, won)
+  recordWon(election, won)
   for (const { session, epoch } of withdrawn) {
     if (epoch === EVERY_EPOCH) endSession(bully, session)
-    else noteOver(bully, session, epoch)
+    else recordOver(bully, session, epoch)
   }
-  for (const one of freed) noteFreed(election, one)
+  for (const one of freed) recordFreed(election, one)
 }

@@ -1,6 +1,6 @@
 /** The voter's side of an election, which answers ELECTION messages and casts one vote per epoch. */
 import type { PeerId } from '../quorum/types.ts'
-import { blocking, noteEpoch, noteWon, promisedEpoch, withoutMetadata } from './ballots.ts'
+import { blocking, recordEpoch, recordWon, promisedEpoch, withoutMetadata } from './ballots.ts'
 import { betterThan } from './ranking.ts'
 import { epochOf, isSilent, learn } from './sessions.ts'
 import { electionOf, newVacancy, persist, send, type Bully, type Election } from './state.ts'
@@ -12,9 +12,9 @@ const CANDIDATES_MAX = 1_000
 /** The most ballots that one vote may replace. With more, the vote is refused until some candidates give up. */
 const PAST_MAX = 32
 /** When the leader dies, ELECTION messages from within this many heartbeats are answered again. */
-const QUESTION_HEARTBEATS = 4
+const ELECTION_MESSAGE_HEARTBEATS = 4
 
-export function noteCandidate(bully: Bully, { candidates }: Election, candidate: Candidate): void {
+export function recordCandidate(bully: Bully, { candidates }: Election, candidate: Candidate): void {
   const { session } = learn(bully, candidate.of)
   if (candidates.size >= CANDIDATES_MAX && !candidates.has(session)) {
     for (const other of candidates.keys()) if (isSilent(bully, other)) candidates.delete(other)
@@ -25,16 +25,16 @@ export function noteCandidate(bully: Bully, { candidates }: Election, candidate:
 
 export function onAsk(bully: Bully, from: PeerId, { election: name, round, stand }: Message<'ask'>): void {
   const election = electionOf(bully, name)
-  noteCandidate(bully, election, stand)
+  recordCandidate(bully, election, stand)
   election.vacancy.questions.set(from, { round, stand, at: bully.now })
   answer(bully, election, from, { round, stand })
 }
 
 /** Answers recent ELECTION messages again, because the leader's death has made the earlier answers obsolete. */
 export function answerAgain(bully: Bully, election: Election): void {
-  const since = bully.now - QUESTION_HEARTBEATS * bully.options.heartbeatMs
-  for (const [from, question] of election.vacancy.questions)
-    if (from !== bully.options.self && question.at >= since) answer(bully, election, from, question)
+  const since = bully.now - ELECTION_MESSAGE_HEARTBEATS * bully.options.heartbeatMs
+  for (const [from, message] of election.vacancy.questions)
+    if (from !== bully.options.self && message.at >= since) answer(bully, election, from, message)
 }
 
 function answer(
@@ -65,7 +65,7 @@ export function onVote(bully: Bully, from: PeerId, request: Message<'vote'>): vo
   const { vote } = election
   if (vote !== null && vote.ballot.epoch === ballot.epoch && vote.ballot.stand.of.session === session)
     return reply(true, vote.sequence)
-  noteCandidate(bully, election, ballot.stand)
+  recordCandidate(bully, election, ballot.stand)
   // Check before adopting the request's reasons, because each voter must verify them independently.
   const isCovered = coversAll(bully, election, request)
   learnReasons(bully, election, request)
@@ -76,7 +76,7 @@ export function onVote(bully: Bully, from: PeerId, request: Message<'vote'>): vo
   if (past.length > PAST_MAX) return reply(false)
   const sequence = persist(bully, { type: 'vote', election: election.name, ballot, past })
   election.vote = { ballot, past, sequence }
-  noteEpoch(election, ballot.epoch)
+  recordEpoch(election, ballot.epoch)
   reply(true, sequence)
 }
 
@@ -103,7 +103,7 @@ function coversAll(bully: Bully, election: Election, request: Message<'vote'>): 
 /** Handles a COORDINATOR message. Returns false for an older leader, or for an older version of the known leader. */
 export function onLed(bully: Bully, election: Election, { epoch, stand, version }: Message<'led'>): boolean {
   learn(bully, stand.of)
-  noteWon(election, epoch)
+  recordWon(election, epoch)
   const last = election.leader
   if (last !== null && (epoch < last.epoch || (epoch === last.epoch && version <= last.version))) return false
   election.leader = { epoch, stand, version }

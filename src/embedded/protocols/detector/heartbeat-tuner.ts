@@ -71,11 +71,11 @@ export class HeartbeatTuner {
     const wanted = this.#wantedParts(now, lagMs)
     this.#adopt(wanted, round, now)
     // The promises announce a slower rate before it takes effect.
-    const told = this.#slowing?.parts ?? this.#parts
+    const announced = this.#slowing?.parts ?? this.#parts
     const promises = new Map<PeerId, HeartbeatPromise>()
     for (const [peer, link] of this.#links) {
-      const silenceMs = this.#silenceMs(link, told, now, lagMs)
-      if (silenceMs !== null) promises.set(peer, { intervalMs: this.#interval(told), silenceMs })
+      const silenceMs = this.#silenceMs(link, announced, now, lagMs)
+      if (silenceMs !== null) promises.set(peer, { intervalMs: this.#interval(announced), silenceMs })
     }
     return { intervalMs: this.#interval(this.#parts), promises }
   }

@@ -14,7 +14,12 @@ function watching() {
     heardFrom(observer, from, reply, now)
 }
 
-const acknowledged = (told: number): PaxosReply => ({ type: 'keepalive-ack', sequence: 1, told, ...tie })
+const acknowledged = (sentCount: number): PaxosReply => ({
+  type: 'keepalive-ack',
+  sequence: 1,
+  told: sentCount,
+  ...tie,
+})
 const state: PaxosReply = { type: 'state', instance, version: 1, owner, unsure: false, ...tie }
 const asksAgain = [{ type: 'send', to: 'a', request: { type: 'watch', instance } }]
 

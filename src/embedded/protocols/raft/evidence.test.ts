@@ -142,25 +142,25 @@ describe('the order of succession', () => {
     const raft = leader()
     const { heartbeatMs, electionTimeoutMs } = raft.options
     const beats = Math.floor(electionTimeoutMs[1] / heartbeatMs)
-    const told = () => sentTo(fire(raft, 'heartbeat'), 'c')
+    const reported = () => sentTo(fire(raft, 'heartbeat'), 'c')
     const answers = (from: string) =>
       receive(raft, from, { type: 'heartbeat-reply', term: raft.term, round: 1, lastIndex: 1 })
     for (let beat = 0; beat < beats; beat++) {
-      expect(told()).toMatchObject([{ successors: ['b', 'c'] }])
+      expect(reported()).toMatchObject([{ successors: ['b', 'c'] }])
       answers('c')
     }
-    expect(told()).toMatchObject([{ successors: ['c'] }])
+    expect(reported()).toMatchObject([{ successors: ['c'] }])
     answers('b')
-    expect(told()).toMatchObject([{ successors: ['b', 'c'] }])
+    expect(reported()).toMatchObject([{ successors: ['b', 'c'] }])
   })
 })
 
 describe('parked pre-votes', () => {
-  const question: RaftMessage<string> = { type: 'pre-vote', term: 2, lastIndex: 0, lastTerm: 0 }
+  const request: RaftMessage<string> = { type: 'pre-vote', term: 2, lastIndex: 0, lastTerm: 0 }
   const parked = () => {
     const raft = follower({ term: 1 })
     receive(raft, 'b', heartbeatOf(1, ['c', 'a']))
-    expect(receive(raft, 'c', question)).toEqual([])
+    expect(receive(raft, 'c', request)).toEqual([])
     return raft
   }
   const answer = { type: 'send', to: 'c', message: { type: 'pre-vote-reply', term: 2, granted: true } }
@@ -175,7 +175,7 @@ describe('parked pre-votes', () => {
 
   it('are answered once, and only the newest from each peer', () => {
     const raft = parked()
-    receive(raft, 'c', { ...question, term: 3 })
+    receive(raft, 'c', { ...request, term: 3 })
     expect(sentTo(fire(raft, 'election'), 'c')).toEqual([{ type: 'pre-vote-reply', term: 3, granted: true }])
     expect(sentTo(fire(raft, 'election'), 'c')).toMatchObject([{ type: 'pre-vote' }])
   })
@@ -188,41 +188,41 @@ describe('parked pre-votes', () => {
 
   it('at a leader are answered when it steps down', () => {
     const raft = leader()
-    expect(receive(raft, 'c', { ...question, lastIndex: 5, lastTerm: 1 })).toEqual([])
+    expect(receive(raft, 'c', { ...request, lastIndex: 5, lastTerm: 1 })).toEqual([])
     expect(sentTo(fire(raft, 'election'), 'c')).toMatchObject([{ type: 'pre-vote-reply', granted: true }])
   })
 
   it('of the leader itself end stickiness, because a peer that requests votes does not lead any more', () => {
     const raft = parked()
-    const effects = receive(raft, 'b', question)
+    const effects = receive(raft, 'b', request)
     expect(sentTo(effects, 'b')).toEqual([{ type: 'pre-vote-reply', term: 2, granted: true }])
     expect(effects).toContainEqual(answer)
   })
 })
 
 describe('two pre-candidates', () => {
-  const question: RaftMessage<string> = { type: 'pre-vote', term: 1, lastIndex: 0, lastTerm: 0 }
+  const request: RaftMessage<string> = { type: 'pre-vote', term: 1, lastIndex: 0, lastTerm: 0 }
 
   it('grant each other; the one with the higher id withdraws', () => {
     const raft = preCandidate({ voters: ['a', 'b', 'c'] })
-    receive(raft, 'b', question)
+    receive(raft, 'b', request)
     expect(raft.role.name).toBe('pre-candidate')
     const lower = preCandidate({ voters: ['a', 'b', 'A'] })
-    expect(sentTo(receive(lower, 'A', question), 'A')).toMatchObject([{ granted: true }])
+    expect(sentTo(receive(lower, 'A', request), 'A')).toMatchObject([{ granted: true }])
     expect(lower.role.name).toBe('follower')
   })
 
   it('the better candidate asks its rival again in its first round, because the first request may have come too early', () => {
     const raft = preCandidate({ voters: ['a', 'b', 'c'] })
-    const again = [{ type: 'pre-vote-reply', granted: true }, question]
-    expect(sentTo(receive(raft, 'b', question), 'b')).toMatchObject(again)
+    const again = [{ type: 'pre-vote-reply', granted: true }, request]
+    expect(sentTo(receive(raft, 'b', request), 'b')).toMatchObject(again)
     fire(raft, 'election')
-    expect(sentTo(receive(raft, 'b', question), 'b')).toMatchObject(again.slice(0, 1))
+    expect(sentTo(receive(raft, 'b', request), 'b')).toMatchObject(again.slice(0, 1))
   })
 
   it('the candidate with the older log withdraws, whatever its id', () => {
     const raft = preCandidate({ voters: ['a', 'b', 'c'] })
-    receive(raft, 'b', { ...question, lastIndex: 1, lastTerm: 0 })
+    receive(raft, 'b', { ...request, lastIndex: 1, lastTerm: 0 })
     expect(raft.role.name).toBe('follower')
   })
 

@@ -1,6 +1,6 @@
 /** How voters and learners change (Dissertation §4). */
 import { describe, expect, it } from 'vitest'
-import { changeObstacle, mayCampaign } from './members.ts'
+import { changeBlocker, mayCampaign } from './members.ts'
 import { leaderOf, membersOf } from './state.ts'
 import { ScriptedCluster } from '../../../../test/support/raft/scenario-cluster.ts'
 import type { Letter } from '../../../../test/support/raft/scenario-cluster.ts'
@@ -80,7 +80,7 @@ describe('a change of the voters', () => {
       cluster.deliver(({ message }) => message.type !== 'append')
     }
     expect(cluster.peer('b').raft.role.name).toBe('leader')
-    expect(changeObstacle(cluster.peer('b').raft, { voters: ['b', 'c'] })).toBe('not-committed')
+    expect(changeBlocker(cluster.peer('b').raft, { voters: ['b', 'c'] })).toBe('not-committed')
     change(cluster, { voters: ['b', 'c'] }, 'b')
     expect(votersOf(cluster, 'b')).toEqual([['a', 'b', 'c'], undefined])
   })
@@ -132,7 +132,7 @@ describe('a change of the voters', () => {
 
   it('does not remove the leader: it has to hand over first', () => {
     const cluster = ledByA()
-    expect(changeObstacle(cluster.peer('a').raft, { voters: ['b', 'c'] })).toBe('removes-leader')
+    expect(changeBlocker(cluster.peer('a').raft, { voters: ['b', 'c'] })).toBe('removes-leader')
     change(cluster, { voters: ['b', 'c'] })
     expect(votersOf(cluster, 'a')).toEqual([['a', 'b', 'c'], undefined])
   })
@@ -173,10 +173,10 @@ describe('learners', () => {
   it('are ready to vote when they have nearly the whole log', () => {
     const cluster = ledByA()
     const joined = { voters: ['a', 'b', 'c', 'd'] }
-    expect(changeObstacle(cluster.peer('a').raft, joined)).toBe('not-caught-up')
+    expect(changeBlocker(cluster.peer('a').raft, joined)).toBe('not-caught-up')
     change(cluster, { voters: ['a', 'b', 'c'], learners: ['d'] })
     cluster.stabilize()
-    expect(changeObstacle(cluster.peer('a').raft, joined)).toBeNull()
+    expect(changeBlocker(cluster.peer('a').raft, joined)).toBeNull()
   })
 
   it('never start an election', () => {

@@ -18,7 +18,7 @@ import type { LogBase, LoggedMembers, Members } from './types.ts'
 const SILENT_BEATS = 2
 
 /** The reasons why a leader refuses a change. The last two protect availability, and the others safety. */
-export type ChangeObstacle =
+export type ChangeBlocker =
   | 'not-the-leader'
   /** The leadership is being handed over. */
   | 'transfer'
@@ -34,8 +34,8 @@ export type ChangeObstacle =
   /** A majority of the old voters or of the new ones does not answer, so the change could not be completed. */
   | 'no-majority'
 
-export function changeObstacle(raft: Raft<unknown>, change: Members): ChangeObstacle | null {
-  const safety = safetyObstacle(raft, change)
+export function changeBlocker(raft: Raft<unknown>, change: Members): ChangeBlocker | null {
+  const safety = safetyBlocker(raft, change)
   if (safety !== null || raft.role.name !== 'leader') return safety
   const { progress } = raft.role
   const present = membersOf(raft)
@@ -47,7 +47,7 @@ export function changeObstacle(raft: Raft<unknown>, change: Members): ChangeObst
   return voteResult(joint, answers) === 'won' ? null : 'no-majority'
 }
 
-function safetyObstacle(raft: Raft<unknown>, change: Members): ChangeObstacle | null {
+function safetyBlocker(raft: Raft<unknown>, change: Members): ChangeBlocker | null {
   const { role, transfer, commitIndex, self } = raft
   if (role.name !== 'leader') return 'not-the-leader'
   if (transfer !== null) return 'transfer'
@@ -79,7 +79,7 @@ export function hasCaughtUp({ log, options }: Raft<unknown>, progress: Progress 
 }
 
 export function onChangeMembers<Data>(raft: Raft<Data>, out: Outbox<Data>, change: Members): void {
-  if (safetyObstacle(raft, change) !== null) return
+  if (safetyBlocker(raft, change) !== null) return
   const { voters: present, disks } = membersOf(raft)
   const { voters: wanted } = change
   const isSame = wanted.length === present.length && wanted.every((peer) => present.includes(peer))

@@ -43,12 +43,12 @@ describe('exact effects', () => {
   })
 
   it('of the whole timeout: pre-votes to all, nothing durable', () => {
-    const question = { type: 'pre-vote', term: 3, lastIndex: 2, lastTerm: 2 }
+    const request = { type: 'pre-vote', term: 3, lastIndex: 2, lastTerm: 2 }
     expect(fire(follower({ terms: [1, 2] }), 'election')).toEqual([
       { type: 'arm-timer', timer: 'election', minMs: 150, maxMs: 300 },
       { type: 'became', role: 'pre-candidate', term: 2, leader: null },
-      { type: 'send', to: 'b', message: question },
-      { type: 'send', to: 'c', message: question },
+      { type: 'send', to: 'b', message: request },
+      { type: 'send', to: 'c', message: request },
     ])
   })
 

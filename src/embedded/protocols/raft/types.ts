@@ -226,7 +226,7 @@ export type RaftInput<Data> =
    * A linearizable read. `read-ready` follows once a majority has confirmed this leader (Dissertation §6.4).
    */
   | { readonly type: 'read'; readonly id: number }
-  /** Leader: change the members, if `changeObstacle` allows it. */
+  /** Leader: change the members, if `changeBlocker` allows it. */
   | { readonly type: 'change-members'; readonly members: Members }
   /** Leader: hand over to `to`, or to the best successor. */
   | { readonly type: 'transfer'; readonly to: PeerId | null }

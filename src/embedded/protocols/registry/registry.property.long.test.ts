@@ -449,7 +449,7 @@ function finish(dumb: Dumb, rough: Draft): Command {
 
 const sessionsSeen = ['a1', 'a2', 'b1', 'b2', 'c1', 'd1']
 
-const told = new Map<string, number>()
+const reported = new Map<string, number>()
 
 it('has the same results and state as a registry of arrays and scans, whatever the log', () => {
   fc.assert(
@@ -463,7 +463,7 @@ it('has the same results and state as a registry of arrays and scans, whatever t
         expect(events).toEqual(dumb.apply(index, command))
         for (const event of events) {
           const kind = 'reason' in event ? event.reason : event.type
-          told.set(kind, (told.get(kind) ?? 0) + 1)
+          reported.set(kind, (reported.get(kind) ?? 0) + 1)
         }
         expect(picture(registry)).toEqual(dumb.picture())
         for (const name of dumb.names()) {
@@ -480,7 +480,7 @@ it('has the same results and state as a registry of arrays and scans, whatever t
 })
 
 it('the random logs produced every kind of event and reason, so the comparison above is meaningful', () => {
-  expect([...told.keys()].toSorted()).toEqual([
+  expect([...reported.keys()].toSorted()).toEqual([
     'batch-applied',
     'closed',
     'expired',

@@ -9,7 +9,7 @@ import { step } from '../../../protocols/bully/classic/step.ts'
 import type {
   ClassicInput,
   ClassicMessage,
-  ClassicNews,
+  ClassicNotification,
   ClassicRecord,
   Leadership,
 } from '../../../protocols/bully/classic/types.ts'
@@ -62,10 +62,15 @@ export class ClassicCore extends PeerCore<ClassicMessage, ClassicRecord> {
     return [...effects, { type: 'tell', session, news: { type: 'ack', ack } }]
   }
 
-  #replyOf(news: ClassicNews): BullyReply {
-    if (news.type === 'opened') return { type: 'opened', epoch: 1 }
-    if (news.type !== 'granted' && news.type !== 'risen' && news.type !== 'superseded') return news
-    return { ...news, epoch: rankNumber({ epoch: news.epoch, slot: this.#classic.slot }) }
+  #replyOf(notification: ClassicNotification): BullyReply {
+    if (notification.type === 'opened') return { type: 'opened', epoch: 1 }
+    if (
+      notification.type !== 'granted' &&
+      notification.type !== 'risen' &&
+      notification.type !== 'superseded'
+    )
+      return notification
+    return { ...notification, epoch: rankNumber({ epoch: notification.epoch, slot: this.#classic.slot }) }
   }
 
   protected knows(session: SessionKey): boolean {

@@ -33,10 +33,10 @@ export const classicEngine: Engine<ClassicRequest, BullyReply, ClassicWrite, 'ad
     },
   }),
   createCore: ({ timing }, start) => new ClassicCore(timing, start),
-  createSession: (options, life) => {
+  createSession: (options, callbacks) => {
     const { self, candidateId } = options
     if (self === undefined) throw onlyPeersStand(candidateId)
-    return new BullySession({ ...options, voters: [self], tokenBase: 0n }, life)
+    return new BullySession({ ...options, voters: [self], tokenBase: 0n }, callbacks)
   },
   createObserver: (options) => new BullyObserver(options, false),
   release,

@@ -4,11 +4,11 @@ import {
   answerMs,
   send,
   sendToAll,
-  tell,
+  emit,
   type Classic,
   type Contact,
   type Election,
-  type PendingNews,
+  type PendingNotification,
 } from './state.ts'
 import type { Body } from './types.ts'
 
@@ -30,28 +30,28 @@ function claimOf({ revision }: Classic, { name, own }: Election) {
 }
 
 /** Tells the session once all linked peers know of the last change, or have taken too long. */
-export function tellWhenKnown(
+export function emitWhenKnown(
   classic: Classic,
-  { session, news }: Pick<PendingNews, 'session' | 'news'>,
+  { session, news: notification }: Pick<PendingNotification, 'session' | 'news'>,
 ): void {
   const missing = new Set<PeerId>()
   for (const { peer, isLinked } of classic.contacts.values()) if (isLinked) missing.add(peer)
   const dueAt = classic.now + answerMs(classic)
-  classic.pendingNews.push({ session, news, revision: classic.revision, missing, dueAt })
+  classic.pendingNews.push({ session, news: notification, revision: classic.revision, missing, dueAt })
 }
 
 /** Delivers the notifications that are ready. This runs for every message, so it stops at the first that is not. */
-export function tellPendingNews(classic: Classic): void {
-  const { pendingNews } = classic
-  while (pendingNews[0] !== undefined) {
-    const { session, news, revision, missing, dueAt } = pendingNews[0]
+export function emitPendingNotifications(classic: Classic): void {
+  const { pendingNews: pendingNotifications } = classic
+  while (pendingNotifications[0] !== undefined) {
+    const { session, news: notification, revision, missing, dueAt } = pendingNotifications[0]
     for (const peer of missing) {
       const { isLinked, confirmed } = classic.contacts.get(peer) as Contact
       if (!isLinked || confirmed >= revision) missing.delete(peer)
     }
     if (missing.size > 0 && classic.now < dueAt) return
-    tell(classic, session, news)
-    pendingNews.shift()
+    emit(classic, session, notification)
+    pendingNotifications.shift()
   }
 }
 
@@ -86,11 +86,11 @@ export function onHeard(classic: Classic, contact: Contact, { of, known }: Body<
   const pauseMs = Math.min(answerMs(classic), classic.elections.size - 1)
   if (known >= of || classic.now < contact.listedAt + pauseMs) return
   contact.listedAt = classic.now
-  tellAll(classic, contact.peer)
+  sendAll(classic, contact.peer)
 }
 
 /** Sends all of this peer's leaderships to a peer that has missed a change. */
-function tellAll(classic: Classic, to: PeerId): void {
+function sendAll(classic: Classic, to: PeerId): void {
   const all = [...classic.elections.values()].flatMap(({ name, own }) =>
     own === null ? [] : [[{ election: name, reign: own }]],
   )

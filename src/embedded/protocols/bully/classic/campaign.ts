@@ -10,7 +10,7 @@ import {
   send,
   sendToAll,
   takeEpoch,
-  tell,
+  emit,
   waitingHere,
   type Classic,
   type Contact,
@@ -71,7 +71,7 @@ export function onElection(classic: Classic, contact: Contact, message: Body<'el
   const { round, stand } = message
   const election = electionOf(classic, message.election)
   const { own, successor } = election
-  noteCandidate(election, peer, stand)
+  recordCandidate(election, peer, stand)
   classic.changed.add(election)
   if (own !== null && (round > 0 || confirmed < classic.revision)) remind(classic, election, peer)
   if (round === 0 && own === null) return
@@ -93,7 +93,7 @@ export function onElection(classic: Classic, contact: Contact, message: Body<'el
   }
 }
 
-function noteCandidate({ candidates }: Election, peer: PeerId, candidate: Candidate): void {
+function recordCandidate({ candidates }: Election, peer: PeerId, candidate: Candidate): void {
   const ofPeer = candidates.get(peer) ?? new Map<string, Candidate>()
   candidates.set(peer, ofPeer)
   if (ofPeer.has(candidate.session) || ofPeer.size < CANDIDATES_MAX) ofPeer.set(candidate.session, candidate)
@@ -174,7 +174,7 @@ export function onPersisted(classic: Classic, sequence: number): void {
     if (!election.isStopping && !isContested(classic, election)) {
       const { epoch } = nextEpoch
       lead(classic, election, { ...own, epoch })
-      tell(classic, own.stand.session, { type: 'risen', election: election.name, epoch })
+      emit(classic, own.stand.session, { type: 'risen', election: election.name, epoch })
     }
   }
   if (round?.phase !== 'writing' || round.sequence !== sequence) return
@@ -183,7 +183,7 @@ export function onPersisted(classic: Classic, sequence: number): void {
   if (winner === undefined || followed !== null || own !== null) return
   const { stand, tag } = winner
   lead(classic, election, { epoch: round.epoch, slot: classic.slot, version: 0, stand })
-  tell(classic, stand.session, { type: 'granted', election: election.name, epoch: round.epoch, tag })
+  emit(classic, stand.session, { type: 'granted', election: election.name, epoch: round.epoch, tag })
 }
 
 function lead(classic: Classic, election: Election, own: Leadership): void {

@@ -352,8 +352,8 @@ test('after a stall, a peer does not adopt a new leader based on messages from b
   // The pause ends with an input other than a timer.
   world.peer('p03').pausedUntil = 0
   world.leave('p03')
-  const told = world.happened.slice(length).filter(({ peer, is }) => peer === 'p03' && is === 'follows')
-  expect(told).toMatchObject([{ reign: null }])
+  const reported = world.happened.slice(length).filter(({ peer, is }) => peer === 'p03' && is === 'follows')
+  expect(reported).toMatchObject([{ reign: null }])
 })
 
 test('a lost COORDINATOR is repeated', () => {

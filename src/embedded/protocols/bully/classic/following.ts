@@ -8,7 +8,7 @@ import {
   electionOf,
   send,
   takeEpoch,
-  tell,
+  emit,
   waitingHere,
   type Claim,
   type Classic,
@@ -23,7 +23,7 @@ type Claimant = NonNullable<Election['followed']>
 export function onReign(classic: Classic, contact: Contact, message: Body<'reign'>): void {
   const { revision, isChange, reign, heir } = message
   const election = electionOf(classic, message.election)
-  const isNew = noteClaim(classic, contact, election, { reign, revision })
+  const isNew = recordClaim(classic, contact, election, { reign, revision })
   if (isNew && heir !== null) election.successor = { id: heir, until: classic.now + answerMs(classic) }
   if (!isChange) return
   if (revision === contact.known + 1) contact.known = revision
@@ -42,19 +42,19 @@ export function onReigns(
   if (parts.revision > revision) return
   for (const { election, reign } of list) {
     parts.elections.add(election)
-    noteClaim(classic, contact, electionOf(classic, election), { reign, revision })
+    recordClaim(classic, contact, electionOf(classic, election), { reign, revision })
   }
   if (parts.elections.size < total) return
   contact.parts = null
   for (const election of classic.elections.values())
     if (election.claims.has(contact.peer) && !parts.elections.has(election.name))
-      noteClaim(classic, contact, election, { reign: null, revision })
+      recordClaim(classic, contact, election, { reign: null, revision })
   contact.known = Math.max(contact.known, revision)
   send(classic, contact.peer, { type: 'heard', of: revision, known: contact.known })
 }
 
 /** Returns false for a claim that is older than the known one. */
-function noteClaim(classic: Classic, contact: Contact, election: Election, claim: Claim): boolean {
+function recordClaim(classic: Classic, contact: Contact, election: Election, claim: Claim): boolean {
   const { peer } = contact
   if (claim.revision < (election.claims.get(peer)?.revision ?? 0)) return false
   election.claims.set(peer, claim)
@@ -82,7 +82,7 @@ export function advance(classic: Classic, election: Election): void {
     )
     follow(classic, election, present ?? claimants[0] ?? null)
   }
-  tellWaiting(classic, election)
+  emitWaiting(classic, election)
 }
 
 /** The linked peers that claim to lead, the best first. */
@@ -110,7 +110,7 @@ function meet(classic: Classic, election: Election, own: Leadership, [best]: rea
   if (best !== undefined && compareLeaders(best.reign, own) > 0) {
     election.isStopping = true
     election.nextEpoch = null
-    tell(classic, own.stand.session, { type: 'superseded', election: name, epoch: own.epoch })
+    emit(classic, own.stand.session, { type: 'superseded', election: name, epoch: own.epoch })
   } else if (highest > own.epoch && nextEpoch === null && !isContested(classic, election))
     election.nextEpoch = takeEpoch(classic, election)
 }
@@ -133,10 +133,10 @@ function follow(classic: Classic, election: Election, next: Claimant | null): vo
 }
 
 /** A candidate counts as waiting once the leader knows of it, and can hand over to it. */
-function tellWaiting(classic: Classic, election: Election): void {
+function emitWaiting(classic: Classic, election: Election): void {
   for (const local of waitingHere(election)) {
     if (local.isWaiting || !(local.isKnown || election.own !== null)) continue
     local.isWaiting = true
-    tell(classic, local.stand.session, { type: 'waiting', election: election.name })
+    emit(classic, local.stand.session, { type: 'waiting', election: election.name })
   }
 }

@@ -10,9 +10,9 @@ import type { Stamp } from './types.ts'
 const ECHO_HEARTBEATS = 2
 
 /** Records a message's stamp. Returns false if it comes from an earlier process of the peer, and must be ignored. */
-export function noteStamp(classic: Classic, contact: Contact, stamp: Stamp): boolean {
+export function recordStamp(classic: Classic, contact: Contact, stamp: Stamp): boolean {
   if (stamp.incarnation < contact.incarnation && !hasOutlived(classic, contact, stamp)) return false
-  if (stamp.incarnation !== contact.incarnation) noteRestart(classic, contact, stamp.incarnation)
+  if (stamp.incarnation !== contact.incarnation) recordRestart(classic, contact, stamp.incarnation)
   contact.receivedAt = classic.now
   contact.stampedAt = Math.max(contact.stampedAt ?? -Infinity, stamp.at)
   const { echo } = stamp
@@ -30,7 +30,7 @@ function hasOutlived({ options }: Classic, { receivedAt, deadAt }: Contact, { ec
 }
 
 /** Resets the contact after the peer has restarted, because a new process inherits no leaderships. */
-function noteRestart(classic: Classic, contact: Contact, incarnation: number): void {
+function recordRestart(classic: Classic, contact: Contact, incarnation: number): void {
   contact.incarnation = incarnation
   contact.stampedAt = null
   contact.echoedAt = -Infinity
@@ -45,7 +45,7 @@ function noteRestart(classic: Classic, contact: Contact, incarnation: number): v
 }
 
 /** Records evidence of a peer's death. The peer can refute it by echoing a message that is sent after now. */
-export function noteDeath(classic: Classic, contact: Contact): void {
+export function recordDeath(classic: Classic, contact: Contact): void {
   contact.deadAt = classic.now
   contact.receivedAt = -Infinity
   contact.echoedAt = -Infinity

@@ -1,8 +1,8 @@
 /** Handles the requests of this process's sessions about an election. */
 import type { SessionKey } from '../../support/types.ts'
-import { announce, tellWhenKnown } from './announcing.ts'
+import { announce, emitWhenKnown } from './announcing.ts'
 import { ask } from './campaign.ts'
-import { answerMs, electionOf, sendToAll, tell, waitingHere, type Classic, type Election } from './state.ts'
+import { answerMs, electionOf, sendToAll, emit, waitingHere, type Classic, type Election } from './state.ts'
 import type { Request } from './types.ts'
 
 export function campaign(classic: Classic, request: Request<'campaign'>): void {
@@ -45,10 +45,10 @@ export function release(
 
 export function leave(classic: Classic, { election: name, session, heir, tag }: Request<'leave'>): void {
   const election = classic.elections.get(name)
-  const news = { type: 'known', election: name, tag } as const
+  const notification = { type: 'known', election: name, tag } as const
   if (election !== undefined && release(classic, election, session, heir))
-    tellWhenKnown(classic, { session, news })
-  else tell(classic, session, news)
+    emitWhenKnown(classic, { session, news: notification })
+  else emit(classic, session, notification)
 }
 
 export function proclaim(classic: Classic, request: Request<'proclaim'>): void {
@@ -56,9 +56,9 @@ export function proclaim(classic: Classic, request: Request<'proclaim'>): void {
   const election = classic.elections.get(name)
   const own = election?.own
   if (election === undefined || own?.stand.session !== session || election.isStopping)
-    return tell(classic, session, { type: 'not-holder', election: name, tag })
+    return emit(classic, session, { type: 'not-holder', election: name, tag })
   election.own = { ...own, version: own.version + 1, stand: { ...own.stand, metadata } }
   classic.changed.add(election)
   announce(classic, election)
-  tellWhenKnown(classic, { session, news: { type: 'known', election: name, tag } })
+  emitWhenKnown(classic, { session, news: { type: 'known', election: name, tag } })
 }

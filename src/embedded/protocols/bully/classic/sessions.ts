@@ -3,7 +3,7 @@ import type { SessionKey } from '../../support/types.ts'
 import { beat } from './announcing.ts'
 import { isDead } from './links.ts'
 import { release } from './requests.ts'
-import { repeatMs, send, sendToAll, tell, type Classic, type Contact, type LocalSession } from './state.ts'
+import { repeatMs, send, sendToAll, emit, type Classic, type Contact, type LocalSession } from './state.ts'
 import type { Body, Request } from './types.ts'
 
 /** How long a new session waits for peers to report a clash of candidate ids. Their links may not be open yet. */
@@ -27,11 +27,11 @@ function openIfFree(classic: Classic, session: SessionKey): void {
   if (local.opening.missing.size > 0 && classic.now < local.opening.dueAt) return
   local.opening = null
   local.heardAt = classic.now
-  tell(classic, session, { type: 'opened' })
+  emit(classic, session, { type: 'opened' })
 }
 
 function refuse(classic: Classic, session: SessionKey): void {
-  tell(classic, session, { type: 'duplicate' })
+  emit(classic, session, { type: 'duplicate' })
   classic.sessions.delete(session)
 }
 
@@ -75,7 +75,7 @@ export function onSessionsDue(classic: Classic): void {
     const { session, id, opening } = local
     if (classic.now < sessionDueAt(local)) continue
     if (opening === null) {
-      tell(classic, session, { type: 'over' })
+      emit(classic, session, { type: 'over' })
       close(classic, session)
       continue
     }

@@ -8,7 +8,7 @@ import type {
   Candidate,
   ClassicBody,
   ClassicEffect,
-  ClassicNews,
+  ClassicNotification,
   ClassicOptions,
   ClassicRecord,
   Leadership,
@@ -114,9 +114,9 @@ export interface Election {
 }
 
 /** News for a session, sent once the linked peers know of a change. */
-export interface PendingNews {
+export interface PendingNotification {
   readonly session: SessionKey
-  readonly news: ClassicNews
+  readonly news: ClassicNotification
   readonly revision: number
   readonly missing: Set<PeerId>
   readonly dueAt: number
@@ -136,7 +136,7 @@ export interface Classic {
   readonly writes: Map<number, Election>
   readonly pacing: Pacing<Election>
   /** Oldest first. */
-  readonly pendingNews: PendingNews[]
+  readonly pendingNews: PendingNotification[]
   /** Counts the changes to what this peer leads. */
   revision: number
   changedAt: number
@@ -232,8 +232,8 @@ export function sendToAll(classic: Classic, body: ClassicBody): void {
   for (const peer of classic.contacts.keys()) send(classic, peer, body)
 }
 
-export function tell(classic: Classic, session: SessionKey, news: ClassicNews): void {
-  if (classic.sessions.has(session)) classic.effects.push({ type: 'tell', session, news })
+export function emit(classic: Classic, session: SessionKey, notification: ClassicNotification): void {
+  if (classic.sessions.has(session)) classic.effects.push({ type: 'tell', session, news: notification })
 }
 
 /** Takes an epoch above all known ones. It may be used once it is on disk. */

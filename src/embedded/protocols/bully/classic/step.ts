@@ -1,9 +1,9 @@
 /** The entry point of the core. It handles one input, and then advances each election that changed. */
 import type { PeerId } from '../../quorum/types.ts'
-import { beatForLast, nextLastBeatAt, onHeard, tellPendingNews } from './announcing.ts'
+import { beatForLast, nextLastBeatAt, onHeard, emitPendingNotifications } from './announcing.ts'
 import { onAnswer, onDue, onElection, onLeft, onPersisted, roundDueAt } from './campaign.ts'
 import { advance, onReign, onReigns } from './following.ts'
-import { isSilent, linkedUntil, noteDeath, noteStamp, updateLink } from './links.ts'
+import { isSilent, linkedUntil, recordDeath, recordStamp, updateLink } from './links.ts'
 import { campaign, leave, proclaim } from './requests.ts'
 import { close, end, onClaim, onClaimed, onKeepalive, onSessionsDue, open, sessionDueAt } from './sessions.ts'
 import { send, type Classic, type Contact, type Election } from './state.ts'
@@ -23,7 +23,7 @@ export function step(classic: Classic, input: ClassicInput, now: number): Classi
     makeRoom(classic, election)
     classic.agenda.set(election, roundDueAt(election))
   }
-  tellPendingNews(classic)
+  emitPendingNotifications(classic)
   const at = nextWake(classic)
   if (at !== classic.wakeAt) classic.effects.push({ type: 'wake-at', at })
   classic.wakeAt = at
@@ -50,7 +50,7 @@ function take(classic: Classic, input: ClassicInput): void {
       return onWake(classic)
     case 'evidence': {
       const contact = classic.contacts.get(input.peer)
-      if (contact !== undefined) noteDeath(classic, contact)
+      if (contact !== undefined) recordDeath(classic, contact)
       return
     }
     case 'open':
@@ -85,7 +85,7 @@ function onWake(classic: Classic): void {
 
 function onMessage(classic: Classic, from: PeerId, { stamp, body }: ClassicMessage): void {
   const contact = classic.contacts.get(from)
-  if (contact === undefined || !noteStamp(classic, contact, stamp)) return
+  if (contact === undefined || !recordStamp(classic, contact, stamp)) return
   handle(classic, contact, body)
   const election = 'election' in body ? classic.elections.get(body.election) : undefined
   if (election !== undefined) classic.changed.add(election)

@@ -152,7 +152,7 @@ export interface ClassicRecord {
   readonly epoch: number
 }
 
-export type ClassicNews =
+export type ClassicNotification =
   | { readonly type: 'opened' }
   /** Another live session has its candidate id. */
   | { readonly type: 'duplicate' }
@@ -174,6 +174,6 @@ export type ClassicEffect =
   | { readonly type: 'persist'; readonly sequence: number; readonly record: ClassicRecord }
   /** Replaces the peer's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
-  | { readonly type: 'tell'; readonly session: SessionKey; readonly news: ClassicNews }
+  | { readonly type: 'tell'; readonly session: SessionKey; readonly news: ClassicNotification }
   /** This peer follows another leader, or none. */
   | { readonly type: 'observed'; readonly election: string; readonly reign: Leadership | null }

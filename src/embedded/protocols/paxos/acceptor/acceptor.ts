@@ -21,7 +21,7 @@ import { cover } from './ceiling.ts'
 import { keptBy, restore, stopAcceptor } from './clean-stop.ts'
 import { forget, heard, onEvidence, onWake } from './silence.ts'
 import { blankAcceptor, entryOf, supportEpochOf, tidy, wakeBy, type Acceptor } from './state.ts'
-import { reply, tellState } from './telling.ts'
+import { reply, sendState } from './replies.ts'
 
 export { stopAcceptor, type Acceptor }
 
@@ -78,8 +78,13 @@ function onKeepalive(acceptor: Acceptor, from: Address, { sequence, leaseMs }: R
   const session = heard(acceptor, from, leaseMs)
   // Persist the session's lease now, so that its first win does not have to wait for the disk.
   cover(acceptor, { ballot: 0, leaseMs })
-  const told = session.newsSent
-  reply(acceptor, from, { type: 'keepalive-ack', sequence, told, ...supportEpochOf(acceptor, session) })
+  const sentCount = session.newsSent
+  reply(acceptor, from, {
+    type: 'keepalive-ack',
+    sequence,
+    told: sentCount,
+    ...supportEpochOf(acceptor, session),
+  })
 }
 
 /** Starts a watch, which lasts as long as the session sends keepalives. It is ignored before the first one. */
@@ -90,5 +95,5 @@ function watch(acceptor: Acceptor, from: Address, { instance }: Request<'watch'>
   entry.watchers.add(from.session)
   session.watches.add(instance)
   tidy(acceptor, instance)
-  tellState(acceptor, session, instance, entry)
+  sendState(acceptor, session, instance, entry)
 }

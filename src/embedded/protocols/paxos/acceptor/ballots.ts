@@ -16,7 +16,7 @@ import {
   type Acceptor,
   type Entry,
 } from './state.ts'
-import { reply, tellChanged, tellFree } from './telling.ts'
+import { reply, sendChanged, sendFree } from './replies.ts'
 
 /** Ballots grow too slowly to reach this limit, so a larger ballot is a fault. */
 const BALLOT_MAX = 2 ** 52
@@ -58,7 +58,7 @@ function mayUse({ promised, promisedTo }: Entry, session: SessionKey, ballot: nu
   return ballot > promised || (ballot === promised && promisedTo === session)
 }
 
-interface Question {
+interface BallotRequest {
   readonly from: Address
   readonly request: Request<'prepare'>
   /** The session that owns the instance, or for which it is reserved. */
@@ -66,7 +66,7 @@ interface Question {
 }
 
 /** Queues the session, which will be notified when the instance becomes free. */
-function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: Question): void {
+function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: BallotRequest): void {
   const { instance, ballot, id, priority, exclusivity, leaseMs } = request
   const { queue, accepted: owner } = entry
   const session = sessionOf(acceptor, from, leaseMs)
@@ -126,7 +126,7 @@ export function propose(acceptor: Acceptor, from: Address, request: Request<'pro
   entry.promised = ballot
   entry.promisedTo = from.session
   const same = before?.session === from.session && before.token === token ? before : null
-  const isNews = same === null || same.revision < owner.revision
+  const isNew = same === null || same.revision < owner.revision
   // A late duplicate must not bring back older metadata.
   if (same !== null && same.revision > owner.revision) entry.accepted = { ...same, ballot }
   else entry.accepted = { ...owner, session: from.session, ballot, since: same?.since ?? acceptor.now }
@@ -142,7 +142,7 @@ export function propose(acceptor: Acceptor, from: Address, request: Request<'pro
     { type: 'accepted', instance, ballot, revision, sequence, ...supportEpochOf(acceptor, session) },
     covered(acceptor, { ballot, leaseMs: session.leaseMs }),
   )
-  if (isNews) tellChanged(acceptor, instance, entry)
+  if (isNew) sendChanged(acceptor, instance, entry)
 }
 
 export function release(acceptor: Acceptor, from: Address, request: Request<'release'>): void {
@@ -174,7 +174,7 @@ export function release(acceptor: Acceptor, from: Address, request: Request<'rel
   }
   const isDeclined = leaves && entry.reservedFor === from.session
   if (isDeclined) entry.reservedFor = null
-  if (owned || isDeclined) tellFree(acceptor, instance, entry)
+  if (owned || isDeclined) sendFree(acceptor, instance, entry)
   else tidy(acceptor, instance)
   reply(acceptor, from, { type: 'released', instance, ballot, owned }, after)
 }

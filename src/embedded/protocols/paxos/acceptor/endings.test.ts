@@ -17,7 +17,7 @@ function owned(exclusivity: 'time' | 'token' = 'time'): Acceptors {
   return stage
 }
 
-const told: readonly (readonly [why: Ending | null, how: string, stage: () => Acceptors])[] = [
+const reported: readonly (readonly [why: Ending | null, how: string, stage: () => Acceptors])[] = [
   ['released', 'its owner released it', () => asked(owned(), { ...release, why: 'released' })],
   ['transferred', 'its owner handed over', () => asked(owned(), { ...release, why: 'transferred' })],
   ['expired', 'its owner gave up after its deadline', () => asked(owned(), { ...release, why: 'expired' })],
@@ -31,7 +31,7 @@ function asked(stage: Acceptors, request: PaxosRequest, session = 'p'): Acceptor
   return stage
 }
 
-for (const [why, how, stage] of told)
+for (const [why, how, stage] of reported)
   test(`an acceptor records the reason '${why}' if ${how}`, () => {
     expect(stage().acceptor('a').entries.get(instance)?.lastEnding).toBe(why)
   })

@@ -12,7 +12,7 @@ import {
   type Acceptor,
   type KnownSession,
 } from './state.ts'
-import { drop, tellChanged, tellFree } from './telling.ts'
+import { drop, sendChanged, sendFree } from './replies.ts'
 
 export function heard(acceptor: Acceptor, from: Address, leaseMs: number): KnownSession {
   const session = sessionOf(acceptor, from, leaseMs)
@@ -42,7 +42,7 @@ export function onWake(acceptor: Acceptor): void {
   if (!acceptor.hasToldSure && !isUnsure(acceptor)) {
     acceptor.hasToldSure = true
     for (const [instance, entry] of entries)
-      if (entry.accepted === null) tellChanged(acceptor, instance, entry)
+      if (entry.accepted === null) sendChanged(acceptor, instance, entry)
   }
   let next = acceptor.hasToldSure ? Infinity : acceptor.unsureUntil
   for (const [key, session] of [...sessions]) {
@@ -88,7 +88,7 @@ export function forget(acceptor: Acceptor, key: SessionKey, why: 'closed' | 'exp
     if (entry.reservedFor !== key) tidy(acceptor, instance)
     else {
       entry.reservedFor = null
-      tellFree(acceptor, instance, entry)
+      sendFree(acceptor, instance, entry)
     }
   }
   for (const instance of session.holds) drop(acceptor, instance, why)

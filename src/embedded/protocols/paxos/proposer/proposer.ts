@@ -153,14 +153,14 @@ export function beat<Instant>(
 }
 
 function repeatRounds(proposer: Proposer): void {
-  let room = REPEATED_AT_ONCE
+  let budget = REPEATED_AT_ONCE
   for (const campaigning of proposer.campaigns.values()) {
     if (campaigning.round === null) continue
     ageRound(proposer, campaigning)
     // For an owned instance, `repair` repeats phase 2. Phase 1 is repeated here, in case a request was lost.
     if (campaigning.phase === 'held' && campaigning.round?.stage !== 'prepare') continue
     repeatRound(proposer, campaigning)
-    if (--room === 0) return
+    if (--budget === 0) return
   }
 }
 

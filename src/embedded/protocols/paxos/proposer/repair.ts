@@ -13,16 +13,16 @@ export const REPEATED_AT_ONCE = 512
 export function onAcknowledged(
   proposer: Proposer,
   from: PeerId,
-  { sequence, told }: Reply<'keepalive-ack'>,
+  { sequence, told: reported }: Reply<'keepalive-ack'>,
 ): void {
   const view = proposer.acceptors.get(from)
   if (view === undefined || sequence > proposer.holder.lastSequence) return
   countOn(proposer, from, view, sequence)
   for (const campaign of [...proposer.proposing]) winIfDue(proposer, campaign)
-  view.newest = Math.max(view.newest, told)
+  view.newest = Math.max(view.newest, reported)
   // Notifications were lost, or were merely reordered with this reply, in which case asking again does no harm.
-  if (told !== view.news) {
-    view.news = told
+  if (reported !== view.news) {
+    view.news = reported
     for (const campaign of proposer.campaigns.values()) {
       if (campaign.phase === 'waiting') beginRound(proposer, campaign)
       else askAgain(proposer, campaign, from)
@@ -33,21 +33,21 @@ export function onAcknowledged(
 
 function repair(proposer: Proposer, to: PeerId, { missing }: AcceptorView): void {
   const { campaigns, dirty, leaving } = proposer
-  let room = REPEATED_AT_ONCE
+  let budget = REPEATED_AT_ONCE
   for (const campaign of missing > 0 ? campaigns.values() : []) {
     if (campaign.phase !== 'held' || campaign.accepted.has(to)) continue
     if (campaign.round === null) send(proposer, to, proposeOf(proposer, campaign))
     else repeatRound(proposer, campaign, to)
-    if (--room === 0) return
+    if (--budget === 0) return
   }
   for (const campaign of dirty) {
     if ((campaign.accepted.get(to) ?? Infinity) >= campaign.revision) continue
     send(proposer, to, proposeOf(proposer, campaign))
-    if (--room === 0) return
+    if (--budget === 0) return
   }
   for (const released of leaving.values()) {
     if (!released.missing.has(to)) continue
     send(proposer, to, releaseOf(released))
-    if (--room === 0) return
+    if (--budget === 0) return
   }
 }

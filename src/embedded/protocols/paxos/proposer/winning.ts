@@ -18,7 +18,7 @@ export function onAccepted(proposer: Proposer, from: PeerId, reply: Reply<'accep
   if (campaign.phase === 'held') {
     if (before === undefined) view.missing -= 1
     endRoundIfDone(proposer, campaign)
-    if (revision > (before ?? -1)) tellProclaimed(proposer, campaign, revision)
+    if (revision > (before ?? -1)) emitProclaimed(proposer, campaign, revision)
   }
   if (sequence <= proposer.holder.lastSequence) countOn(proposer, from, view, sequence)
   winIfDue(proposer, campaign)
@@ -61,7 +61,7 @@ function endRoundIfDone({ options }: Proposer, campaign: Campaign): void {
   campaign.tries = 0
 }
 
-function tellProclaimed(proposer: Proposer, campaign: Campaign, accepted: number): void {
+function emitProclaimed(proposer: Proposer, campaign: Campaign, accepted: number): void {
   const { instance, revision } = campaign
   const { configuration } = proposer.options
   if (accepted < revision) return

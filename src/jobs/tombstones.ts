@@ -2,7 +2,7 @@
  * `forget()` takes a job off the list, and leaves a mark in the controls. Without that mark, a replica that schedules the
  * job again would take the gap for an outage. It cannot go into the record, because a run may be holding that.
  */
-import { mapped, type Control, type Controls, type Forgetting, type JobControls } from './controls.ts'
+import { mapped, type Control, type Controls, type Tombstone, type JobControls } from './controls.ts'
 import { withoutFurtherAttempts, type StoredJob } from './stored-job.ts'
 import type { Timetable } from './timetable.ts'
 
@@ -10,45 +10,45 @@ import type { Timetable } from './timetable.ts'
 const KEPT_MAX = 200
 const KEPT_BYTES_MAX = 30_000
 
-export function forgettingIn(controls: JobControls): Forgetting | undefined {
+export function tombstoneIn(controls: JobControls): Tombstone | undefined {
   return controls.find((entry) => entry.type === 'forget')
 }
 
 /** Replaces the job's earlier mark. */
-export function withForgetting(controls: Controls, { job, nextTick }: StoredJob, minId: number): Controls {
+export function withTombstone(controls: Controls, { job, nextTick }: StoredJob, minId: number): Controls {
   const id = Math.max(controls.lastId + 1, minId)
   const others = controls.entries.filter((entry) => entry.type !== 'forget' || entry.job !== job)
   const entries: Control[] = [...others, { type: 'forget', job, id, nextTick }]
-  const { kept } = latestMarks(entries)
+  const { kept } = latestTombstones(entries)
   return { lastId: id, entries: entries.filter((entry) => entry.type !== 'forget' || kept.has(entry)) }
 }
 
 /** The marks that are worth keeping, and the room that they take in the controls. */
-export function latestMarks(entries: readonly Control[]): { kept: ReadonlySet<Control>; bytes: number } {
+export function latestTombstones(entries: readonly Control[]): { kept: ReadonlySet<Control>; bytes: number } {
   const kept = new Set<Control>()
   let bytes = 0
-  for (const mark of entries.filter(({ type }) => type === 'forget').toReversed()) {
-    const size = Buffer.byteLength(JSON.stringify(mark)) + 1
+  for (const tombstone of entries.filter(({ type }) => type === 'forget').toReversed()) {
+    const size = Buffer.byteLength(JSON.stringify(tombstone)) + 1
     if (kept.size === KEPT_MAX || bytes + size > KEPT_BYTES_MAX) break
-    kept.add(mark)
+    kept.add(tombstone)
     bytes += size
   }
   return { kept, bytes }
 }
 
-export function withMarkMoved(controls: Controls, { id }: Forgetting, nextTick: number | null): Controls {
+export function withTombstoneMoved(controls: Controls, { id }: Tombstone, nextTick: number | null): Controls {
   return mapped(controls, (entry) =>
     entry.type === 'forget' && entry.id === id ? { ...entry, nextTick } : entry,
   )
 }
 
-export function withoutForgetting(controls: Controls, { id }: Forgetting): Controls {
+export function withoutTombstone(controls: Controls, { id }: Tombstone): Controls {
   return mapped(controls, (entry) => (entry.type === 'forget' && entry.id === id ? undefined : entry))
 }
 
 /** Whether the job was forgotten, and has run since only on replicas that were about to be replaced. */
 export function isGone(record: StoredJob, controls: JobControls): boolean {
-  return forgettingIn(controls)?.nextTick === record.nextTick
+  return tombstoneIn(controls)?.nextTick === record.nextTick
 }
 
 /**

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
 import { simulate } from '../../../test/support/database/simulation.ts'
-import { HISTORY_NOTE } from './row-names.ts'
+import { DATA_LOSS_MARKER } from './row-names.ts'
 
 describe('a new process', () => {
   it.each([true, false])(
@@ -150,14 +150,17 @@ describe('a running process', () => {
 
   it('doubts a former primary, whose old note matches its identity', async () => {
     const { clock, server, lead, a, b } = await twoProcesses()
-    const note = server.rows.get(HISTORY_NOTE)!
+    const marker = server.rows.get(DATA_LOSS_MARKER)!
     server.promote(0)
     await clock.advanceAsync(3 * LEASE_MS)
     const forgotten = await lead(a)
     a.cut()
     server.promote(0)
     server.rows.delete('job')
-    server.rows.set(HISTORY_NOTE, { ...note, metadata: note.metadata!.replace('server-1', server.identity!) })
+    server.rows.set(DATA_LOSS_MARKER, {
+      ...marker,
+      metadata: marker.metadata!.replace('server-1', server.identity!),
+    })
     await lead(b)
     expect(forgotten.isValid()).toBe(false)
   })

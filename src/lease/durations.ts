@@ -6,7 +6,7 @@ import { grantorSilenceMs, holderValidityMs } from './deadline.ts'
 import type { ClockBounds } from './deadline.ts'
 
 /** All durations are in ms. */
-export interface LeasePace {
+export interface LeaseDurations {
   /** How long candidates wait for a silent holder. */
   readonly leaseMs: number
   /** A holder stops this long after it sent its last successful write. */
@@ -21,21 +21,21 @@ const RETRY_JITTER = 1.2
 /** A renewal is due after a third of the deadline and times out after another third, which leaves time for a retry. */
 const SHARE = 1 / 3
 
-export interface LeaseIntervals extends LeasePace {
+export interface LeaseIntervals extends LeaseDurations {
   readonly renewMs: number
   readonly attemptMs: number
 }
 
-export function intervalsOf(pace: LeasePace): LeaseIntervals {
+export function intervalsOf(durations: LeaseDurations): LeaseIntervals {
   return {
-    ...pace,
-    renewMs: pace.renewDeadlineMs * SHARE,
-    attemptMs: pace.renewDeadlineMs * SHARE,
+    ...durations,
+    renewMs: durations.renewDeadlineMs * SHARE,
+    attemptMs: durations.renewDeadlineMs * SHARE,
   }
 }
 
 /** Returns a message for each problem, with the value and the fix. */
-export function paceProblems({ leaseMs, renewDeadlineMs, retryMs }: LeasePace): string[] {
+export function durationProblems({ leaseMs, renewDeadlineMs, retryMs }: LeaseDurations): string[] {
   const problems: string[] = []
   for (const [name, value] of Object.entries({ leaseMs, renewDeadlineMs, retryMs })) {
     if (!(Number.isFinite(value) && value > 0))
@@ -59,7 +59,7 @@ export function paceProblems({ leaseMs, renewDeadlineMs, retryMs }: LeasePace): 
 }
 
 /** What a pace tolerates and costs, not counting round trips. */
-export interface PaceFigures {
+export interface DurationFigures {
   /** How long the store may refuse requests without ending a leadership. */
   readonly toleratedRefusalMs: number
   /** How long requests may hang without ending a leadership. */
@@ -73,8 +73,8 @@ export interface PaceFigures {
   readonly renewalsPerMinute: number
 }
 
-export function paceFigures(pace: LeasePace, clocks: ClockBounds): PaceFigures {
-  const { leaseMs, renewDeadlineMs, retryMs, renewMs, attemptMs } = intervalsOf(pace)
+export function durationFigures(durations: LeaseDurations, clocks: ClockBounds): DurationFigures {
+  const { leaseMs, renewDeadlineMs, retryMs, renewMs, attemptMs } = intervalsOf(durations)
   const validityMs = holderValidityMs(renewDeadlineMs, clocks)
   // In the worst case, an outage begins just when a renewal is due.
   const leftMs = Math.max(0, validityMs - renewMs)

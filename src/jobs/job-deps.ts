@@ -11,7 +11,7 @@ import type { StoredRecord } from './stored-record.ts'
 import type { Waves } from './waves.ts'
 
 /** What all jobs of one `createJobs()` share. */
-export interface SharedParts {
+export interface SharedDeps {
   readonly backend: MemoBackend
   readonly drain: Drain
   readonly list: JobList
@@ -20,7 +20,7 @@ export interface SharedParts {
   readonly waves: Waves
 }
 
-export interface JobParts extends SharedParts {
+export interface JobDeps extends SharedDeps {
   readonly job: string
   readonly settings: JobSettings
   readonly election: Election

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { View } from './election-table.ts'
-import { examine, type Expected, type Finding } from './witness.ts'
+import { examine, type Expected, type Finding } from './session-canary.ts'
 
 /** All times are in ms since the last answered renewal was sent. Unless a case says otherwise, both clocks agree. */
 interface Case {
@@ -22,7 +22,7 @@ interface Case {
 }
 
 function find(given: Case): Finding {
-  const { leaseMs = 1000, lifeMs = leaseMs, expiryMs = lifeMs, nowMs = 100, serverMs = nowMs } = given
+  const { leaseMs = 1000, lifeMs: ttlMs = leaseMs, expiryMs = ttlMs, nowMs = 100, serverMs = nowMs } = given
   const { rowId = 'mine', replacedMs, askedMs, hasUnanswered = false } = given
   // The two clocks have different origins, so that mixing them up shows.
   const us = (ms: number): number => (7_000_000 + ms) * 1000
@@ -32,7 +32,7 @@ function find(given: Case): Finding {
     id: 'mine',
     leaseMs,
     scope: 'store',
-    written: { sentAtMs, forMs: lifeMs, expiresAtUs: us(lifeMs) },
+    written: { sentAtMs, forMs: ttlMs, expiresAtUs: us(ttlMs) },
     replacedUs: replacedMs === undefined ? [] : [us(replacedMs)],
     unanswered: hasUnanswered ? renewal : undefined,
     open: hasUnanswered || askedMs !== undefined ? renewal : undefined,
@@ -101,13 +101,13 @@ const TABLE: readonly (readonly [Finding['verdict'], Finding['doubt'], string, C
 ]
 
 describe("a process's own row", () => {
-  it.for(TABLE)('is %s (doubt: %s) if %s', ([verdict, doubt, , given]) => {
-    expect(find(given)).toMatchObject({ verdict, doubt })
+  it.for(TABLE)('is %s (doubt: %s) if %s', ([verdict, sign, , given]) => {
+    expect(find(given)).toMatchObject({ verdict, doubt: sign })
   })
 
   it('has the verdicts and doubts that the design note lists', () => {
-    const note = readFileSync(new URL('README.md', import.meta.url), 'utf8')
-    const listed = [...note.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
+    const marker = readFileSync(new URL('README.md', import.meta.url), 'utf8')
+    const listed = [...marker.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
     const pairs = (rows: readonly (readonly unknown[])[]) => new Set(rows.map((row) => row.join(' ')))
     expect(pairs(listed.map((row) => row.slice(1)))).toEqual(pairs(TABLE.map((row) => row.slice(0, 2))))
   })

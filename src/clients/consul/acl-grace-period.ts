@@ -8,7 +8,7 @@ const UNKNOWN_TOKEN_MS = 45_000
  * Decides whether to believe `ACL not found`. If the token has worked before, or Consul has been unreachable,
  * the error counts as temporary for a while.
  */
-export class TokenDoubt {
+export class AclGracePeriod {
   /** True once a request has worked, so the address is that of an agent. */
   wasServed = false
   #hasReason = false

@@ -3,7 +3,7 @@ import type { Clock } from '../../../seams/clock.ts'
 import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
 
-interface Question<Answer> {
+interface PendingRequest<Answer> {
   readonly number: number
   readonly settle: (answer: Answer | null) => void
 }
@@ -19,9 +19,9 @@ interface Asked {
   readonly send: () => void
 }
 
-export class Questions<About, Answer> {
+export class PendingRequests<About, Answer> {
   readonly #options: { readonly clock: Clock; readonly leaseMs: number }
-  readonly #open = new Map<About, Set<Question<Answer>>>()
+  readonly #open = new Map<About, Set<PendingRequest<Answer>>>()
 
   constructor(options: { readonly clock: Clock; readonly leaseMs: number }) {
     this.#options = options
@@ -30,13 +30,13 @@ export class Questions<About, Answer> {
   /** Resolves with the answer, or with null if the signal aborted, a lease passed or the session ended. */
   async ask(about: About, { signal, number = 0, send }: Asked): Promise<Answer | null> {
     const { promise, resolve } = deferred<Answer | null>()
-    const question = { number, settle: resolve }
+    const request = { number, settle: resolve }
     const open = this.#open.get(about) ?? new Set()
-    this.#open.set(about, open.add(question))
+    this.#open.set(about, open.add(request))
     send()
     const { clock, leaseMs } = this.#options
     const answer = await answerWithin(promise, null, { clock, ms: leaseMs, signal })
-    open.delete(question)
+    open.delete(request)
     if (open.size === 0 && this.#open.get(about) === open) this.#open.delete(about)
     return answer
   }

@@ -4,7 +4,7 @@
  */
 import type { ClusterMemory } from '../../cluster/discovery/cluster-memory.ts'
 import { replaceAll, type AddressBook } from '../../cluster/roster/address-book.ts'
-import { hasRoom } from '../../cluster/roster/next-step.ts'
+import { hasCapacity } from '../../cluster/roster/next-step.ts'
 import type { ClusterPlan, KnownCluster } from '../../cluster/wire/discovery-messages.ts'
 import type { BackendEnv, Cancellable, ObserveEvents, Observer } from '../../../contract/backend.ts'
 import { MandateError } from '../../../errors.ts'
@@ -24,7 +24,7 @@ export interface LocalMember {
   readonly book: AddressBook
 }
 
-export interface ClusterLivesOptions {
+export interface ClusterDriversOptions {
   /** The address of each voter by id, which this class keeps up to date. */
   readonly peers: Record<string, string>
   createClient(plan: ClusterPlan, peers: Record<string, string>): RaftDriver
@@ -32,7 +32,7 @@ export interface ClusterLivesOptions {
   createMember(first: KnownCluster, process: ReplicaProcess, changed: () => void): LocalMember
 }
 
-interface ClusterLivesParts {
+interface ClusterDriversDeps {
   readonly env: BackendEnv
   /** Aborted when this process closes. */
   readonly signal: AbortSignal
@@ -42,7 +42,7 @@ interface ClusterLivesParts {
 }
 
 /** The period that this process spends in one cluster. */
-interface Life {
+interface ClusterDriver {
   readonly plan: ClusterPlan
   readonly since: number
   readonly client: RaftDriver
@@ -56,12 +56,12 @@ interface Observed {
   current: Observation | undefined
 }
 
-export class ClusterLives {
+export class ClusterDrivers {
   member: LocalMember | undefined
-  readonly #options: ClusterLivesOptions
-  readonly #parts: ClusterLivesParts
+  readonly #options: ClusterDriversOptions
+  readonly #deps: ClusterDriversDeps
   readonly #observed = new Set<Observed>()
-  #life: Life | undefined
+  #current: ClusterDriver | undefined
   /** The driver for new sessions and for observers. */
   #serving:
     | { readonly driver: RaftDriver; readonly observer: Observer & { close(): Promise<void> } }
@@ -69,14 +69,14 @@ export class ClusterLives {
   #begins = deferred<RaftDriver>()
   #following = Promise.resolve()
 
-  constructor(options: ClusterLivesOptions, parts: ClusterLivesParts) {
+  constructor(options: ClusterDriversOptions, deps: ClusterDriversDeps) {
     this.#options = options
-    this.#parts = parts
+    this.#deps = deps
   }
 
   /** The best driver for a request, or undefined if there is no cluster. */
   get driver(): RaftDriver | undefined {
-    return this.#serving?.driver ?? this.#life?.client
+    return this.#serving?.driver ?? this.#current?.client
   }
 
   /** Waits for a driver that can open sessions. */
@@ -105,67 +105,68 @@ export class ClusterLives {
   async close(): Promise<void> {
     await this.#following.catch(() => undefined)
     await this.#stopMember()
-    await this.#endLife()
+    await this.#endCurrent()
   }
 
   async #follow(): Promise<void> {
-    if (this.#parts.signal.aborted) return
-    const process = this.#parts.process()
+    if (this.#deps.signal.aborted) return
+    const process = this.#deps.process()
     if (process?.replica.isLeaving === true) await this.#stopMember()
-    const { known, fate } = this.#parts.memory()
-    const isBetweenClusters = fate.is === 'lost' && process?.replica.isMember === false
-    if (isBetweenClusters || this.#life?.plan.id !== known?.plan.id) await this.#endLife()
+    const { known, fate: condition } = this.#deps.memory()
+    const isBetweenClusters = condition.is === 'lost' && process?.replica.isMember === false
+    if (isBetweenClusters || this.#current?.plan.id !== known?.plan.id) await this.#endCurrent()
     if (isBetweenClusters || known === null) return
-    const life = (this.#life ??= this.#begin(known.plan))
+    const current = (this.#current ??= this.#begin(known.plan))
     const voters = known.members.filter(({ id }) => known.voters.includes(id))
-    replaceAll(life.voters, Object.fromEntries(voters.map(({ id, address }) => [id, address])))
-    replaceAll(this.#options.peers, life.voters)
+    replaceAll(current.voters, Object.fromEntries(voters.map(({ id, address }) => [id, address])))
+    replaceAll(this.#options.peers, current.voters)
     try {
       if (process?.replica.isMember === true) this.member ??= await this.#startMember(process)
     } finally {
-      await this.#serve(this.#bestDriver(life, known))
+      await this.#serve(this.#bestDriver(current, known))
     }
   }
 
-  #bestDriver({ client, since }: Life, { members }: KnownCluster): RaftDriver | undefined {
-    const { standing, fate } = this.#parts.memory()
-    if (this.member !== undefined && standing?.members !== undefined) return this.member.driver
-    const mayJoin = this.#parts.process() !== undefined && fate.is !== 'older-release' && hasRoom(members)
-    const isEarly = this.#serving === undefined && this.#parts.env.clock.monotonicMs() - since < ADMISSION_MS
+  #bestDriver({ client, since }: ClusterDriver, { members }: KnownCluster): RaftDriver | undefined {
+    const { standing: memberStatus, fate: condition } = this.#deps.memory()
+    if (this.member !== undefined && memberStatus?.members !== undefined) return this.member.driver
+    const mayJoin =
+      this.#deps.process() !== undefined && condition.is !== 'older-release' && hasCapacity(members)
+    const isEarly = this.#serving === undefined && this.#deps.env.clock.monotonicMs() - since < ADMISSION_MS
     return mayJoin && isEarly ? undefined : client
   }
 
-  #begin(plan: ClusterPlan): Life {
-    const { tokenBase = 0 } = this.#parts.process()?.replica ?? {}
+  #begin(plan: ClusterPlan): ClusterDriver {
+    const { tokenBase = 0 } = this.#deps.process()?.replica ?? {}
     if (tokenBase > plan.tokenFloor) {
       const message = `this cluster was bootstrapped with tokens from ${plan.tokenFloor}, and tokenBase=${tokenBase} applies only to a new one: to change it, stop all replicas, and move their data directories away`
-      this.#parts.report(
+      this.#deps.report(
         'counting the tokens',
         new MandateError('INVALID_OPTIONS', message, { option: 'tokenBase' }),
       )
     }
     const voters = {}
-    const since = this.#parts.env.clock.monotonicMs()
+    const since = this.#deps.env.clock.monotonicMs()
     return { plan, since, voters, client: this.#options.createClient(plan, voters) }
   }
 
-  async #endLife(): Promise<void> {
-    const life = this.#life
-    this.#life = undefined
-    if (life !== undefined) await this.#retire(life.client)
+  async #endCurrent(): Promise<void> {
+    const current = this.#current
+    this.#current = undefined
+    if (current !== undefined) await this.#retire(current.client)
   }
 
   /** Returns undefined if this member's log is lost, in which case the process continues as a new replica. */
   async #startMember(process: ReplicaProcess): Promise<LocalMember | undefined> {
     const { replica } = process
     const changed = (): void =>
-      void this.follow().catch((error: unknown) => this.#parts.report('following the members', error))
+      void this.follow().catch((error: unknown) => this.#deps.report('following the members', error))
     const member = this.#options.createMember(replica.firstMembers as KnownCluster, process, changed)
     try {
       await member.driver.start()
     } catch (error) {
       if (replica.isMember) throw error
-      this.#parts.report('starting as a member', error)
+      this.#deps.report('starting as a member', error)
       return undefined
     }
     try {
@@ -175,21 +176,21 @@ export class ClusterLives {
       // The next search starts another peer.
       await member.driver.close()
       replica.memory.standing = undefined
-      if (!this.#parts.signal.aborted) await process.listen()
+      if (!this.#deps.signal.aborted) await process.listen()
       throw error
     }
   }
 
   async #stopMember(): Promise<void> {
     const { member } = this
-    const process = this.#parts.process()
+    const process = this.#deps.process()
     const { highestToken = 0, longestLeaseMs = 0 } = member?.driver.leaderships ?? {}
-    const tokenFloor = this.#life?.plan.tokenFloor ?? 0
+    const tokenFloor = this.#current?.plan.tokenFloor ?? 0
     this.member = undefined
     if (member !== undefined) {
-      this.#life &&= { ...this.#life, since: this.#parts.env.clock.monotonicMs() }
+      this.#current &&= { ...this.#current, since: this.#deps.env.clock.monotonicMs() }
       await this.#retire(member.driver)
-      if (!this.#parts.signal.aborted) await process?.listen()
+      if (!this.#deps.signal.aborted) await process?.listen()
     }
     if (process?.replica.isLeaving === true)
       process.replica.leave({ highestToken: tokenFloor + highestToken, longestLeaseMs })

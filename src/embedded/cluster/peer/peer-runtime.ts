@@ -8,7 +8,7 @@ import type { ClientId, Transport, TransportEvents } from '../../../seams/transp
 import { answerOfBlank } from './blank-peer.ts'
 import { newestOfEach } from '../wire/folder-records.ts'
 import { DiskQueue } from './disk-queue.ts'
-import { originalFounding, type Founding, type LeftCluster } from '../wire/founding.ts'
+import { originalGeneration, type ClusterGeneration, type LeftCluster } from '../wire/generation.ts'
 import { Membership } from '../membership/membership.ts'
 import type { LogRecord, PeerRecord, PeerStatus } from '../wire/messages.ts'
 import { PeerContacts } from './peer-contacts.ts'
@@ -16,7 +16,7 @@ import type { HostOptions, Link, PeerEngine } from './peer-engine.ts'
 import { NamedTimers } from './timers.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
-export interface PeerLife<ToPeer, FromHolder, ToHolder> {
+export interface PeerRuntime<ToPeer, FromHolder, ToHolder> {
   readonly recovered: Recovered<LogRecord>
   readonly host: SessionHost
   readonly membership: Membership | undefined
@@ -34,41 +34,41 @@ export interface PeerLife<ToPeer, FromHolder, ToHolder> {
   enqueue(task: () => void): void
 }
 
-export interface LifeEvents<ToPeer, FromHolder, ToHolder> {
+export interface RuntimeEvents<ToPeer, FromHolder, ToHolder> {
   /** Returns null if the peer has no data. */
   engine(): PeerEngine<ToPeer, FromHolder, ToHolder> | null
   enqueue(task: () => void): void
-  join(founding: Founding, replaces: boolean): void
+  join(generation: ClusterGeneration, replaces: boolean): void
   startOver(reason: string): void
   foundOwn(cluster: string): void
   diskFailed(error: unknown): void
 }
 
 /** `left` describes the leaderships of the cluster that this peer has just left, if any. */
-export function beginLife<ToPeer, FromHolder, ToHolder>(
+export function startRuntime<ToPeer, FromHolder, ToHolder>(
   options: HostOptions<ToPeer, FromHolder, ToHolder>,
   recovered: Recovered<LogRecord>,
   left: LeftCluster | null,
-  events: LifeEvents<ToPeer, FromHolder, ToHolder>,
-): PeerLife<ToPeer, FromHolder, ToHolder> {
-  const { self, clock, storage, founding: founds, peers } = options
+  events: RuntimeEvents<ToPeer, FromHolder, ToHolder>,
+): PeerRuntime<ToPeer, FromHolder, ToHolder> {
+  const { self, clock, storage, founding: bootstraps, peers } = options
   const { incarnation, records, storageId, blank } = recovered
   const { engine } = events
   // Restore the listed peers, because the old log may have dropped some that are members now.
   if (left !== null) Object.assign(peers, options.listed)
   const enqueue = (task: () => void): void => {
-    if (!life.isOver) events.enqueue(task)
+    if (!runtime.isOver) events.enqueue(task)
   }
   const contacts = new PeerContacts()
   // Record this start, so that earlier processes of this peer count as dead like those of other peers.
   contacts.up(self, incarnation)
   const record = records.find(({ type }) => type === 'founding')
-  const written = record?.type === 'founding' ? record : originalFounding
+  const written = record?.type === 'founding' ? record : originalGeneration
   const membership =
-    founds &&
+    bootstraps &&
     new Membership(
       {
-        ...founds,
+        ...bootstraps,
         self,
         address: peers[self],
         storageId,
@@ -81,10 +81,10 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
       },
       {
         join: events.join,
-        show: () => enqueue(() => life.transport.reconnect?.()),
+        show: () => enqueue(() => runtime.transport.reconnect?.()),
         startOver: (reason) => enqueue(() => events.startOver(reason)),
         leaderships: () => engine()?.leaderships?.() ?? { highestToken: 0, longestLeaseMs: 0 },
-        isConnected: (peer) => contacts.isUp(peer) && life.transport.problem(peer) === undefined,
+        isConnected: (peer) => contacts.isUp(peer) && runtime.transport.problem(peer) === undefined,
         configuration: () => engine()?.members?.configuration(),
         isJoining: () => engine()?.members?.isJoining() === true,
         movedPeers: () => engine()?.members?.movedPeers(),
@@ -92,7 +92,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
         meet: (others) => {
           const unknown = Object.entries(others).filter(([peer]) => !peers[peer])
           if (unknown.length > 0)
-            enqueue(() => followPeers(options, life, { ...peers, ...Object.fromEntries(unknown) }))
+            enqueue(() => followPeers(options, runtime, { ...peers, ...Object.fromEntries(unknown) }))
         },
         isRemoved: () => engine()?.members?.isRemoved() === true,
         hasLeft: () => engine()?.members?.hasLeft() === true,
@@ -103,7 +103,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
       },
     )
   const peerRecords = new Map(newestOfEach(records).map((record) => [record.peer, record]))
-  const life: PeerLife<ToPeer, FromHolder, ToHolder> = {
+  const runtime: PeerRuntime<ToPeer, FromHolder, ToHolder> = {
     recovered,
     membership,
     contacts,
@@ -120,7 +120,7 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
       remembered: [...peerRecords.values()],
       remember: (record) => {
         peerRecords.set(record.peer, record)
-        enqueue(() => life.disk.note({ type: 'peer', ...record }))
+        enqueue(() => runtime.disk.note({ type: 'peer', ...record }))
       },
     }),
     timers: new NamedTimers(clock, (lateMs) => engine()?.lagged?.(lateMs)),
@@ -136,13 +136,13 @@ export function beginLife<ToPeer, FromHolder, ToHolder>(
       failed: events.diskFailed,
     }),
   }
-  return life
+  return runtime
 }
 
 /** Replaces the peers. This process's own list takes precedence for addresses, because it may be newer. */
 export function followPeers<ToPeer, FromHolder, ToHolder>(
   { self, peers, listed = {} }: HostOptions<ToPeer, FromHolder, ToHolder>,
-  { transport, contacts }: PeerLife<ToPeer, FromHolder, ToHolder>,
+  { transport, contacts }: PeerRuntime<ToPeer, FromHolder, ToHolder>,
   now: Readonly<Record<PeerId, string>>,
 ): void {
   for (const peer of Object.keys(peers)) {
@@ -156,7 +156,14 @@ export function followPeers<ToPeer, FromHolder, ToHolder>(
 
 /** Turns the links' events into tasks for the engine. */
 export function linkEvents<ToPeer, FromHolder, ToHolder>(
-  { contacts, clients, enqueue, membership, transport, peerRecords }: PeerLife<ToPeer, FromHolder, ToHolder>,
+  {
+    contacts,
+    clients,
+    enqueue,
+    membership,
+    transport,
+    peerRecords,
+  }: PeerRuntime<ToPeer, FromHolder, ToHolder>,
   clock: Clock,
   engine: () => PeerEngine<ToPeer, FromHolder, ToHolder> | null,
   blankStatus: () => PeerStatus | Problem | undefined,

@@ -16,9 +16,9 @@ export function reply({ effects }: Acceptor, to: Address, message: PaxosReply, a
   effects.push({ type: 'reply', to, reply: message, ...(after === undefined ? {} : { after }) })
 }
 
-export function sendNews(acceptor: Acceptor, session: KnownSession, news: PaxosReply): void {
+export function sendNotification(acceptor: Acceptor, session: KnownSession, notification: PaxosReply): void {
   session.newsSent += 1
-  reply(acceptor, session.address, news)
+  reply(acceptor, session.address, notification)
 }
 
 /** Stops supporting the instance's owner, which notices this from its new support epoch. */
@@ -30,41 +30,41 @@ export function drop(acceptor: Acceptor, instance: Instance, why: Ending): void 
   entry.lastEnding = why
   session?.holds.delete(instance)
   if (session !== undefined) beginSupportEpoch(acceptor, session)
-  tellFree(acceptor, instance, entry)
+  sendFree(acceptor, instance, entry)
 }
 
 /** Tells the queued sessions, in order, and the watchers that the instance is free. */
-export function tellFree(acceptor: Acceptor, instance: Instance, entry: Entry): void {
+export function sendFree(acceptor: Acceptor, instance: Instance, entry: Entry): void {
   const { reservedFor } = entry
-  tellChanged(acceptor, instance, entry)
+  sendChanged(acceptor, instance, entry)
   const next = queueOf(entry).filter(({ address }) => (reservedFor ?? address.session) === address.session)
   for (const [rank, { address }] of next.entries()) {
     const session = acceptor.sessions.get(address.session)
     if (session === undefined) continue
-    const told = session.newsSent + 1
-    sendNews(acceptor, session, {
+    const sentCount = session.newsSent + 1
+    sendNotification(acceptor, session, {
       type: 'free',
       instance,
       rank,
-      told,
+      told: sentCount,
       ...supportEpochOf(acceptor, session),
     })
   }
   tidy(acceptor, instance)
 }
 
-export function tellChanged(acceptor: Acceptor, instance: Instance, entry: Entry): void {
+export function sendChanged(acceptor: Acceptor, instance: Instance, entry: Entry): void {
   if (entry.watchers.size === 0) return
   acceptor.versions += 1
   for (const key of entry.watchers) {
     const session = acceptor.sessions.get(key)
-    if (session !== undefined) tellState(acceptor, session, instance, entry)
+    if (session !== undefined) sendState(acceptor, session, instance, entry)
   }
 }
 
-export function tellState(acceptor: Acceptor, session: KnownSession, instance: Instance, entry: Entry): void {
+export function sendState(acceptor: Acceptor, session: KnownSession, instance: Instance, entry: Entry): void {
   const { accepted } = entry
-  sendNews(acceptor, session, {
+  sendNotification(acceptor, session, {
     type: 'state',
     instance,
     version: acceptor.versions,

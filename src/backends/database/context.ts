@@ -2,19 +2,19 @@ import type { BackendEnv, LeaseTiming } from '../../contract/backend.ts'
 import { Batch } from './batch.ts'
 import type { Call, ElectionTable, NamedRow, Page, PageRequest } from './election-table.ts'
 import type { RowContent, RowVersion, Swap, SyncRequest } from './election-table.ts'
-import type { History } from './history.ts'
+import type { DataLossTracker } from './data-loss-tracker.ts'
 import type { Leases } from './leases.ts'
-import type { Notices } from './notices.ts'
+import type { Notifier } from './notifier.ts'
 import { RequestQueue } from './request-queue.ts'
 import { isElection, TOKEN_FLOOR } from './row-names.ts'
 import { Snapshot } from './snapshot.ts'
 
 export interface Database {
   readonly table: ElectionTable
-  readonly notices: Notices
+  readonly notices: Notifier
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: History
+  readonly history: DataLossTracker
 }
 
 /**
@@ -30,12 +30,12 @@ export const POLL_MAX_MS = 5000
 const UNEXPLAINED_MS = 1000
 
 /** The connection and the state that the sessions and observers of one driver share. */
-export class DatabaseHost implements Database {
+export class DatabaseContext implements Database {
   readonly table: ElectionTable
-  readonly notices: Notices
+  readonly notices: Notifier
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: History
+  readonly history: DataLossTracker
   readonly leases: Leases
   readonly pollMs: number
   readonly closed = new AbortController()
@@ -52,13 +52,13 @@ export class DatabaseHost implements Database {
   #explainedUntilMs = -Infinity
   #stampUs = 0
 
-  constructor({ table, notices, env, timing, history }: Database) {
+  constructor({ table, notices: notifier, env, timing, history: dataLoss }: Database) {
     this.table = table
-    this.notices = notices
+    this.notices = notifier
     this.env = env
     this.timing = timing
-    this.history = history
-    this.leases = history.leases
+    this.history = dataLoss
+    this.leases = dataLoss.leases
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
     this.queue = new RequestQueue(env.clock, requestMs, this.closed.signal, table.batchMax)
@@ -80,17 +80,17 @@ export class DatabaseHost implements Database {
 
   /** Sends a request that has reached the head of the queue, and updates the shared state from its response. */
   async sync(request: SyncRequest, call: Call): Promise<Snapshot> {
-    const { history, leases } = this
+    const { history: dataLoss, leases } = this
     const view = await this.table.sync({ ...request, names: [...new Set(request.names)] }, call)
     // After a timeout, newer answers may have overtaken this one.
     call.signal.throwIfAborted()
     if (view === undefined) return new Snapshot(view)
-    history.scope = view.scope
-    history.serverClock.saw(view.nowUs)
+    dataLoss.scope = view.scope
+    dataLoss.serverClock.saw(view.nowUs)
     for (const { name, token, metadata, lease } of view.rows) {
       if (lease !== null) leases.saw(lease)
       const used = name === TOKEN_FLOOR ? BigInt(metadata ?? 0) : isElection(name) ? token : 0n
-      if (used > history.highest) history.highest = used
+      if (used > dataLoss.highest) dataLoss.highest = used
     }
     return new Snapshot(view)
   }

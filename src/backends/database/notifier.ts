@@ -5,29 +5,29 @@
 import type { Clock } from '../../seams/clock.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 
-export interface Notice {
+export interface Notification {
   /** The session that changed the election. */
   readonly by: string
   /** The token of an election that was freed, which is all that a bid needs to know. */
   readonly freed: bigint | undefined
 }
 
-const REST_MS = 100
+const BACK_OFF_MS = 100
 
 /** The notice for when any change may have been missed. */
-const GAP: Notice = { by: '', freed: undefined }
+const GAP: Notification = { by: '', freed: undefined }
 
 export interface Reader {
   /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
-  next(ms: number): Promise<Notice | undefined>
+  next(ms: number): Promise<Notification | undefined>
   /** Pauses after a failed read. `next` would not wait, because a lost connection wakes the readers. */
   rest(): Promise<void>
   close(): void
 }
 
-export class Notices {
+export class Notifier {
   readonly #clock: Clock
-  readonly #readers = new Map<string, Set<(notice: Notice) => void>>()
+  readonly #readers = new Map<string, Set<(notification: Notification) => void>>()
   /** True if the notices of other processes arrive. Otherwise elections are read at short intervals. */
   arrive = false
   /** Called when a reader begins to wait. A table whose notices are costly may ask for them only then. */
@@ -54,13 +54,13 @@ export class Notices {
   }
 
   /** Wakes the readers of one election, or of all. */
-  wake(election?: string, notice = GAP): void {
+  wake(election?: string, notification = GAP): void {
     const woken = election === undefined ? [...this.#readers.values()] : [this.#readers.get(election) ?? []]
-    for (const readers of woken) for (const wake of [...readers]) wake(notice)
+    for (const readers of woken) for (const wake of [...readers]) wake(notification)
   }
 
   /** Returns a function that stops listening. */
-  listen(election: string, wake: (notice: Notice) => void): () => void {
+  listen(election: string, wake: (notification: Notification) => void): () => void {
     const readers = this.#readers.get(election) ?? new Set()
     this.#readers.set(election, readers.add(wake))
     return () => {
@@ -71,10 +71,10 @@ export class Notices {
 
   /** The reader is closed when `signal` aborts. */
   reader(election: string, signal: AbortSignal): Reader {
-    let newest: Notice | undefined
+    let newest: Notification | undefined
     let resolve: (() => void) | undefined
-    const wake = (notice: Notice): void => {
-      newest = notice
+    const wake = (notification: Notification): void => {
+      newest = notification
       resolve?.()
     }
     const close = (): void => {
@@ -95,11 +95,11 @@ export class Notices {
           await woken
           timer.cancel()
         }
-        const notice = newest
+        const notification = newest
         newest = undefined
-        return notice
+        return notification
       },
-      rest: () => pauseAtMost(this.#clock, REST_MS, signal),
+      rest: () => pauseAtMost(this.#clock, BACK_OFF_MS, signal),
       close,
     }
   }

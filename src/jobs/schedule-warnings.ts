@@ -4,7 +4,7 @@
 const PLAIN_ZONES = new Set(['UTC', 'UCT', 'GMT', 'WET', 'CET', 'MET', 'EET', 'HST', 'PRC', 'ROC', 'ROK'])
 
 /** AWS ends its six fields with the year, and has `?` for the day or the weekday. Here that is the hour or the month. */
-export function doubtAboutExpression(expression: string): string | undefined {
+export function warningAboutExpression(expression: string): string | undefined {
   const fields = expression.trim().split(/\s+/)
   const [second, minute, hour, day, month, weekday] = fields.map((field) => (field === '?' ? '*' : field))
   if (fields.length !== 6 || (fields[2] !== '?' && fields[4] !== '?')) return undefined
@@ -16,7 +16,7 @@ export function doubtAboutExpression(expression: string): string | undefined {
 }
 
 /** ICU accepts some abbreviations, but its `BST` is Bangladesh, and its `EST` has no daylight saving time. */
-export function doubtAboutZone(zone: string): string | undefined {
+export function warningAboutZone(zone: string): string | undefined {
   if (!/^[a-z]{3}$/i.test(zone) || PLAIN_ZONES.has(zone.toUpperCase())) return undefined
   const format = Intl.DateTimeFormat('en', { timeZone: zone, timeZoneName: 'longGeneric' })
   const name = format.formatToParts().find(({ type }) => type === 'timeZoneName')?.value

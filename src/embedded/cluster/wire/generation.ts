@@ -2,7 +2,7 @@
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
 
-export interface Founding {
+export interface ClusterGeneration {
   /** A random id. It is empty if the cluster was created by a version without foundings. */
   readonly id: string
   /** All tokens of this cluster are greater than this, and no token of an earlier cluster is. */
@@ -12,15 +12,15 @@ export interface Founding {
 }
 
 /** The founding assumed for data directories written by a version without foundings. */
-export const originalFounding: Founding = { id: '', tokenFloor: 0, members: {} }
+export const originalGeneration: ClusterGeneration = { id: '', tokenFloor: 0, members: {} }
 
 /**
  * Whether `later` reinitialized the cluster of `earlier`, which shows in a founder having a different data directory.
  * Two foundings that merely competed during a slow start name the same directories.
  */
-export function supersedes(later: Founding | null, earlier: Founding | null): boolean {
+export function supersedes(later: ClusterGeneration | null, earlier: ClusterGeneration | null): boolean {
   if (later === null || earlier === null || later.tokenFloor <= earlier.tokenFloor) return false
-  if (earlier.id === originalFounding.id) return true
+  if (earlier.id === originalGeneration.id) return true
   return Object.entries(later.members).some(([peer, folder]) => (earlier.members[peer] ?? folder) !== folder)
 }
 
@@ -46,18 +46,18 @@ export const highestStart = 3 * 2 ** 50
 const LEASE_MAX_MS = 86_400_000
 
 /** Caps the values that a peer reports, so that a wrong one cannot block a bootstrap or exhaust the tokens. */
-export function credible<T extends Leaderships>(shown: T): T {
+export function credible<T extends Leaderships>(advertised: T): T {
   return {
-    ...shown,
-    highestToken: Math.min(shown.highestToken, highestStart),
-    longestLeaseMs: Math.min(shown.longestLeaseMs, LEASE_MAX_MS),
+    ...advertised,
+    highestToken: Math.min(advertised.highestToken, highestStart),
+    longestLeaseMs: Math.min(advertised.longestLeaseMs, LEASE_MAX_MS),
   }
 }
 
 /** The part of a handshake that describes the sender's cluster. */
-export interface ShownMembership extends Leaderships {
+export interface AdvertisedMembership extends Leaderships {
   /** Null if the peer has no data. */
-  readonly founding: Founding | null
+  readonly founding: ClusterGeneration | null
   /** True if the peer has no data, and every lease that it may have supported has expired. */
   readonly isReady: boolean
   /** Where a member listens, for peers whose list leaves it out. */
@@ -69,12 +69,12 @@ export interface ShownMembership extends Leaderships {
   /** True if the receiver has lost its data directory, and can be readmitted without a new founding. */
   readonly replaces?: boolean
   /** The cluster that this peer proposes to found. It takes part itself only after another peer does. */
-  readonly proposal: Founding | null
+  readonly proposal: ClusterGeneration | null
 }
 
 /** Used for a peer of a version without foundings. */
-export const shownByOldVersion: ShownMembership = {
-  founding: originalFounding,
+export const advertisedByOldVersion: AdvertisedMembership = {
+  founding: originalGeneration,
   isReady: false,
   proposal: null,
   highestToken: 0,

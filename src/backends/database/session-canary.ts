@@ -4,9 +4,9 @@
  */
 import { sessionGone } from '../../runtime/session/failures.ts'
 import type { Bid, Call, SessionIdentity, View } from './election-table.ts'
-import type { DatabaseHost } from './host.ts'
+import type { DatabaseContext } from './context.ts'
 import type { JoinedSession } from './join.ts'
-import { HISTORY_NOTE, TOKEN_FLOOR } from './row-names.ts'
+import { DATA_LOSS_MARKER, TOKEN_FLOOR } from './row-names.ts'
 import type { Snapshot } from './snapshot.ts'
 
 /** On a server without an identity, the row is renewed at this interval. A failover takes longer than two intervals. */
@@ -15,7 +15,7 @@ const BEAT_MAX_MS = 1000
 /** A renewal is retried if an earlier one has arrived late and changed the expiry. */
 const ATTEMPTS_MAX = 3
 
-export interface WitnessedRequest {
+export interface CanaryRequest {
   readonly names: readonly string[]
   readonly bids: readonly Bid[]
   /** Renews the session for this time. Required with bids. */
@@ -52,7 +52,7 @@ export interface Expected {
 }
 
 /** What a process can find in its own row, and the doubt that follows. README.md explains each verdict. */
-const DOUBT_AFTER = {
+const SIGN_AFTER = {
   renewed: 'none',
   unchanged: 'none',
   'late-renewal': 'none',
@@ -61,18 +61,18 @@ const DOUBT_AFTER = {
   evicted: 'away',
 } as const
 
-type Verdict = keyof typeof DOUBT_AFTER
+type Verdict = keyof typeof SIGN_AFTER
 
 export interface Finding {
   readonly verdict: Verdict
-  readonly doubt: (typeof DOUBT_AFTER)[Verdict]
+  readonly doubt: (typeof SIGN_AFTER)[Verdict]
   /** A server without an identity may have failed over since the last renewal, which is a doubt of its own. */
   readonly isUnwatched: boolean
   readonly isAlive: boolean
 }
 
-export class Witness {
-  readonly #host: DatabaseHost
+export class SessionCanary {
+  readonly #context: DatabaseContext
   readonly #session: SessionIdentity
   readonly #leaseMs: number
   readonly #ended: () => void
@@ -83,13 +83,13 @@ export class Witness {
   #replacedUs: readonly number[] = []
   #isClosed = false
 
-  constructor(host: DatabaseHost, joined: JoinedSession, ended: () => void) {
-    this.#host = host
+  constructor(context: DatabaseContext, joined: JoinedSession, ended: () => void) {
+    this.#context = context
     this.#session = { id: joined.id, candidateId: joined.candidateId }
     this.#leaseMs = joined.leaseMs
     this.#ended = ended
     this.#view = joined.view
-    this.#seenAtMs = host.env.clock.monotonicMs()
+    this.#seenAtMs = context.env.clock.monotonicMs()
     this.#written = joined
   }
 
@@ -103,12 +103,12 @@ export class Witness {
   /** The fraction of the session's life that has passed since its last renewal, or 1 if that got no answer. */
   get usedShare(): number {
     const { sentAtMs, forMs } = this.#written
-    return this.#unanswered === undefined ? (this.#host.env.clock.monotonicMs() - sentAtMs) / forMs : 1
+    return this.#unanswered === undefined ? (this.#context.env.clock.monotonicMs() - sentAtMs) / forMs : 1
   }
 
   /** Sends a request that has reached the head of the queue. @throws BACKEND_UNAVAILABLE if the session has ended */
-  async sync({ names, bids, forMs, isStandby = false }: WitnessedRequest, call: Call): Promise<Snapshot> {
-    const { env, history, leases, table } = this.#host
+  async sync({ names, bids, forMs, isStandby = false }: CanaryRequest, call: Call): Promise<Snapshot> {
+    const { env, history: dataLoss, leases, table } = this.#context
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
       const earlier = this.#unanswered
@@ -118,22 +118,22 @@ export class Witness {
         session: this.#session,
         renewal,
         isStandby,
-        names: [HISTORY_NOTE, TOKEN_FLOOR, ...names],
+        names: [DATA_LOSS_MARKER, TOKEN_FLOOR, ...names],
       }
-      const snapshot = await this.#host.sync(request, call)
+      const snapshot = await this.#context.sync(request, call)
       const { view } = snapshot
       // A table may have repeated this renewal itself, after a conflict.
       const open = this.#unanswered
       this.#unanswered = earlier
       if (view === undefined || !this.#learn(view, { open, askedMs: forMs })) {
-        if (view === undefined) history.lostWrites(Infinity, 'empty')
+        if (view === undefined) dataLoss.lostWrites(Infinity, 'empty')
         this.#ended()
         break
       }
       if (view.isRenewed) this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: forMs! })
       // A standby's row may stay unchanged for longer than a lease, so its age would prove nothing.
       if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.own!)
-      await history.warnOthers(table, call)
+      await dataLoss.warnOthers(table, call)
       if (renewal === undefined || view.isRenewed) return snapshot
     }
     throw sessionGone()
@@ -146,10 +146,15 @@ export class Witness {
 
   /** Reports any doubt to the history, and returns false if the session has ended. */
   #learn(view: View, request: Pick<Expected, 'open' | 'askedMs'>): boolean {
-    const { env, history } = this.#host
+    const { env, history: dataLoss } = this.#context
     const nowMs = env.clock.monotonicMs()
     const lastSeenAtMs = this.#seenAtMs
-    const { verdict, doubt, isUnwatched, isAlive } = examine(view, nowMs, {
+    const {
+      verdict,
+      doubt: sign,
+      isUnwatched,
+      isAlive,
+    } = examine(view, nowMs, {
       id: this.#session.id,
       leaseMs: this.#leaseMs,
       scope: this.#view.scope,
@@ -160,10 +165,10 @@ export class Witness {
     })
     this.#view = view
     this.#seenAtMs = nowMs
-    history.saw(view)
-    if (isUnwatched) history.unwatched()
-    if (doubt === 'lost') history.lostWrites(lastSeenAtMs)
-    if (doubt === 'away') history.away()
+    dataLoss.saw(view)
+    if (isUnwatched) dataLoss.unwatched()
+    if (sign === 'lost') dataLoss.lostWrites(lastSeenAtMs)
+    if (sign === 'away') dataLoss.away()
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
       const sentAtMs = verdict === 'late-renewal' ? request.open!.sentAtMs : -Infinity
       this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: this.#leaseMs })
@@ -192,7 +197,7 @@ export function examine(view: View, nowMs: number, expected: Expected): Finding 
     : verdictOnAbsence(ageMs, nowUs, expected)
   return {
     verdict,
-    doubt: DOUBT_AFTER[verdict],
+    doubt: SIGN_AFTER[verdict],
     isUnwatched: view.identity === null && (unanswered !== undefined || ageMs > 2 * beatMsOf(leaseMs)),
     isAlive: isPresent && view.scope === scope && own.expiresAtUs > nowUs,
   }
@@ -209,8 +214,8 @@ function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expe
 /** Others delete a session only after it has expired. A bid may have cut its life to one lease. */
 function verdictOnAbsence(ageMs: number, nowUs: number, expected: Expected): Verdict {
   const { written, unanswered, askedMs = Infinity } = expected
-  const lifeMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)
-  return ageMs < lifeMs && nowUs < written.expiresAtUs ? 'vanished' : 'evicted'
+  const ttlMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)
+  return ageMs < ttlMs && nowUs < written.expiresAtUs ? 'vanished' : 'evicted'
 }
 
 /** No renewal after `written` can have written an earlier expiry, unless the server's clock was set back. */

@@ -9,11 +9,11 @@
 import type { Clock } from '../../seams/clock.ts'
 import type { Call, ElectionTable, LongestLease, SessionRow, View } from './election-table.ts'
 import { Leases } from './leases.ts'
-import { HISTORY_NOTE } from './row-names.ts'
+import { DATA_LOSS_MARKER } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
 /** The history note. Its lease is the longest that a forgotten leader may have had. */
-interface Note extends LongestLease {
+interface DataLossMarker extends LongestLease {
   /** Increases with each note, so that an older note from a restore is recognized. */
   readonly serial: number
   readonly identity: string | null
@@ -21,7 +21,7 @@ interface Note extends LongestLease {
 }
 
 /** The reasons for a doubt, as the log gives them. */
-const DOUBTS = {
+const DATA_LOSS_SIGNS = {
   empty: 'the store is new or was emptied',
   replaced: 'the server was restarted or replaced',
   noted: 'the store was just created, restarted or restored',
@@ -30,10 +30,10 @@ const DOUBTS = {
   away: 'this process lost its session',
 } as const
 
-type Doubt = keyof typeof DOUBTS
+type DataLossSign = keyof typeof DATA_LOSS_SIGNS
 
 /** All drivers of a backend share one, because a driver ends whenever its backend is not in use. */
-export class History {
+export class DataLossTracker {
   readonly serverClock: ServerClock
   readonly leases: Leases
   /** The highest token that this process has read. New tokens are above it, even if the store has lost it. */
@@ -47,18 +47,22 @@ export class History {
   readonly #lease: LongestLease
   #view: View | undefined
   #longest: LongestLease
-  #noteText: string | null = null
+  #markerText: string | null = null
   #serial = 0
-  #notedAtMs = -Infinity
-  #isNoteDue = false
+  #markedAtMs = -Infinity
+  #isMarkerDue = false
   #isSuspected = false
   /** The row of the session that is writing the first note, until that session has been read again. */
   #adopter: SessionRow | null = null
-  #lastDoubt: Doubt = 'empty'
-  #doubtedAtMs = -Infinity
+  #lastSign: DataLossSign = 'empty'
+  #suspectedAtMs = -Infinity
   #awayAtMs = -Infinity
   /** The doubt whose wait ends last, and the candidate whose lease determines that wait. */
-  #quiet: { readonly untilMs: number; readonly reason: Doubt; readonly candidateId?: string | undefined } = {
+  #quiet: {
+    readonly untilMs: number
+    readonly reason: DataLossSign
+    readonly candidateId?: string | undefined
+  } = {
     untilMs: -Infinity,
     reason: 'empty',
   }
@@ -73,7 +77,7 @@ export class History {
 
   /** Returns when a candidate with this lease may start working if it wins now, as a `clock.monotonicMs()` reading. */
   workFromMs(leaseMs: number): number {
-    return Math.max(this.#quiet.untilMs, this.#doubtedAtMs + leaseMs)
+    return Math.max(this.#quiet.untilMs, this.#suspectedAtMs + leaseMs)
   }
 
   /**
@@ -87,9 +91,9 @@ export class History {
   /** Says why a candidate with this lease has to wait. */
   explain(leaseMs: number): string {
     const { untilMs, reason, candidateId } = this.#quiet
-    if (candidateId === undefined || untilMs <= this.#doubtedAtMs + leaseMs)
-      return `${DOUBTS[this.#lastDoubt]}, so an earlier leader may still be at work`
-    return `${DOUBTS[reason]}, so an earlier leader may still be at work, and the candidate '${candidateId}' has the longest lease`
+    if (candidateId === undefined || untilMs <= this.#suspectedAtMs + leaseMs)
+      return `${DATA_LOSS_SIGNS[this.#lastSign]}, so an earlier leader may still be at work`
+    return `${DATA_LOSS_SIGNS[reason]}, so an earlier leader may still be at work, and the candidate '${candidateId}' has the longest lease`
   }
 
   /**
@@ -97,41 +101,46 @@ export class History {
    * tell since when the store is safe.
    */
   async adopt(view: View, table: ElectionTable, call: Call): Promise<boolean> {
-    if (this.#view !== undefined || noteIn(view) !== null) return false
+    if (this.#view !== undefined || markerIn(view) !== null) return false
     this.#adopter = view.own
     const safeFromUs = await table.safeFromUs(call)
     if (safeFromUs === undefined) return false
     const leaseMs = Math.max(this.#lease.leaseMs, Math.ceil((safeFromUs - view.nowUs) / 1000))
-    const note: Note = { serial: 0, identity: view.identity, sinceUs: safeFromUs - leaseMs * 1000, leaseMs }
-    await table.swap([{ name: HISTORY_NOTE, from: null, to: JSON.stringify(note) }], call)
+    const marker: DataLossMarker = {
+      serial: 0,
+      identity: view.identity,
+      sinceUs: safeFromUs - leaseMs * 1000,
+      leaseMs,
+    }
+    await table.swap([{ name: DATA_LOSS_MARKER, from: null, to: JSON.stringify(marker) }], call)
     return true
   }
 
   /** Compares the response to a session's request with the previous one, and records any doubt. */
   saw(view: View): void {
     const last = this.#view
-    const text = noteIn(view)
+    const text = markerIn(view)
     const hasMoved = view.identity !== last?.identity || view.scope !== last.scope
-    const isNewNote = text !== this.#noteText
+    const isNewMarker = text !== this.#markerText
     // The store may have forgotten a session that the previous answer still showed.
     this.#longest = longer(longer(this.#lease, view.longest), last?.longest)
     this.serverClock.sawSource(view.clockId)
     this.#view = view
-    this.#noteText = text
+    this.#markerText = text
     if (this.#isSuspected) this.lostWrites(Infinity, 'replaced')
     this.#isSuspected = false
     this.#checkAdoption(view)
-    if (!hasMoved && !isNewNote) return
+    if (!hasMoved && !isNewMarker) return
     if (text === null) return this.lostWrites(Infinity, 'empty')
-    const note = JSON.parse(text) as Note
-    const isRestored = note.serial < this.#serial
-    this.#serial = Math.max(this.#serial, note.serial)
+    const marker = JSON.parse(text) as DataLossMarker
+    const isRestored = marker.serial < this.#serial
+    this.#serial = Math.max(this.#serial, marker.serial)
     if (isRestored) this.lostWrites()
-    else if (isNewNote && note.identity === view.identity) this.#follow(note)
+    else if (isNewMarker && marker.identity === view.identity) this.#follow(marker)
     else if (hasMoved) this.lostWrites(Infinity, 'replaced')
     // The note's writer uses another node of the same cluster. If we overwrote its note, it would keep overwriting
     // ours.
-    else this.#doubt('noted')
+    else this.#suspectDataLoss('noted')
   }
 
   /** Makes the next response count as a doubt, because another server may be granting leases. */
@@ -144,7 +153,7 @@ export class History {
    * backend's own lease is waited for.
    */
   unwatched(): void {
-    this.#doubt('unwatched', this.#lease)
+    this.#suspectDataLoss('unwatched', this.#lease)
   }
 
   /**
@@ -153,42 +162,46 @@ export class History {
    */
   away(): void {
     this.#awayAtMs = this.#clock.monotonicMs()
-    this.#doubt('away', this.#lease)
+    this.#suspectDataLoss('away', this.#lease)
   }
 
   /**
    * Records evidence of a loss after `afterMs`. The other processes are warned, unless a note has appeared since then.
    */
-  lostWrites(afterMs = Infinity, reason: Doubt = 'lost'): void {
-    this.#doubt(reason)
-    this.#isNoteDue ||= this.#notedAtMs <= afterMs
+  lostWrites(afterMs = Infinity, reason: DataLossSign = 'lost'): void {
+    this.#suspectDataLoss(reason)
+    this.#isMarkerDue ||= this.#markedAtMs <= afterMs
   }
 
   /** Writes the note if one is due. */
   async warnOthers(table: ElectionTable, call: Call): Promise<void> {
-    if (!this.#isNoteDue || this.#view === undefined) return
+    if (!this.#isMarkerDue || this.#view === undefined) return
     const { untilMs, candidateId } = this.#quiet
-    const note: Note = {
+    const marker: DataLossMarker = {
       serial: this.#serial + 1,
       identity: this.#view.identity,
       sinceUs: this.#view.nowUs,
-      ...longer(this.#longest, { leaseMs: Math.ceil(untilMs - this.#doubtedAtMs), candidateId }),
+      ...longer(this.#longest, { leaseMs: Math.ceil(untilMs - this.#suspectedAtMs), candidateId }),
     }
-    const text = JSON.stringify(note)
-    await table.swap([{ name: HISTORY_NOTE, from: this.#noteText, to: text }], call)
+    const text = JSON.stringify(marker)
+    await table.swap([{ name: DATA_LOSS_MARKER, from: this.#markerText, to: text }], call)
     call.signal.throwIfAborted()
-    this.#isNoteDue = false
-    this.#noteText = text
-    this.#serial = note.serial
-    this.#notedAtMs = this.#clock.monotonicMs()
+    this.#isMarkerDue = false
+    this.#markerText = text
+    this.#serial = marker.serial
+    this.#markedAtMs = this.#clock.monotonicMs()
     // A leader whose row was deleted may have renewed its lease until it could read this note.
-    this.#doubt(this.#lastDoubt)
+    this.#suspectDataLoss(this.#lastSign)
   }
 
-  #doubt(reason: Doubt, { leaseMs, candidateId } = this.#longest, atMs = this.#clock.monotonicMs()): void {
+  #suspectDataLoss(
+    reason: DataLossSign,
+    { leaseMs, candidateId } = this.#longest,
+    atMs = this.#clock.monotonicMs(),
+  ): void {
     this.version++
-    if (atMs >= this.#doubtedAtMs) this.#lastDoubt = reason
-    this.#doubtedAtMs = Math.max(this.#doubtedAtMs, atMs)
+    if (atMs >= this.#suspectedAtMs) this.#lastSign = reason
+    this.#suspectedAtMs = Math.max(this.#suspectedAtMs, atMs)
     if (atMs + leaseMs > this.#quiet.untilMs) this.#quiet = { untilMs: atMs + leaseMs, reason, candidateId }
   }
 
@@ -199,11 +212,11 @@ export class History {
     this.#adopter = null
   }
 
-  #follow(note: Note): void {
+  #follow(marker: DataLossMarker): void {
     const nowMs = this.#clock.monotonicMs()
-    const sinceMs = this.serverClock.latestMs(note.sinceUs, longer(note, this.#longest).leaseMs)
-    this.#notedAtMs = nowMs
-    this.#doubt('noted', longer(this.#lease, note), Math.min(nowMs, sinceMs))
+    const sinceMs = this.serverClock.latestMs(marker.sinceUs, longer(marker, this.#longest).leaseMs)
+    this.#markedAtMs = nowMs
+    this.#suspectDataLoss('noted', longer(this.#lease, marker), Math.min(nowMs, sinceMs))
   }
 }
 
@@ -211,6 +224,6 @@ function longer(first: LongestLease, second: LongestLease | undefined): LongestL
   return second !== undefined && second.leaseMs > first.leaseMs ? second : first
 }
 
-function noteIn({ rows }: View): string | null {
-  return rows.find(({ name }) => name === HISTORY_NOTE)?.metadata ?? null
+function markerIn({ rows }: View): string | null {
+  return rows.find(({ name }) => name === DATA_LOSS_MARKER)?.metadata ?? null
 }

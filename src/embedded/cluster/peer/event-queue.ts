@@ -1,6 +1,6 @@
 type Task = () => void
 
-export interface TurnSteps {
+export interface BatchSteps {
   afterTask(): void
   /** Called at the end of a turn, before the deliveries. Returns true if there is more to do first. */
   settle(): boolean
@@ -9,7 +9,7 @@ export interface TurnSteps {
   deliveryFailed(error: unknown): void
 }
 
-export interface Turns {
+export interface EventQueue {
   enqueue(task: Task): void
   /** Runs `delivery` between turns. */
   deliver(delivery: Task): void
@@ -26,7 +26,7 @@ export interface Turns {
  * and then delivers. So a core never runs inside a core, and a callback of the user never runs inside a turn. A turn
  * runs in a microtask (`soon`), so that all frames of one read from a socket share one turn and one write to the disk.
  */
-export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns {
+export function createEventQueue(steps: BatchSteps, soon: (task: Task) => void): EventQueue {
   const tasks: Task[] = []
   let deliveries: Task[] = []
   let isScheduled = false
@@ -60,7 +60,7 @@ export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns
     do runTasks()
     while (deliverAll() || tasks.length > 0)
   }
-  const turn = (): void => {
+  const runBatch = (): void => {
     try {
       run()
     } catch (error) {
@@ -79,7 +79,7 @@ export function createTurns(steps: TurnSteps, soon: (task: Task) => void): Turns
       tasks.push(task)
       if (isScheduled) return
       isScheduled = true
-      soon(turn)
+      soon(runBatch)
     },
     deliver: (delivery) => {
       if (!isStopped) deliveries.push(delivery)

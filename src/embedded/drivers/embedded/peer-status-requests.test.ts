@@ -1,32 +1,32 @@
 import { expect, it } from 'vitest'
 import type { GatewayLinkEvents } from '../../cluster/wire/gateway-link.ts'
-import type { AskStatus } from '../../cluster/wire/memos.ts'
+import type { StatusQuery } from '../../cluster/wire/memos.ts'
 import { manualClock } from '../../../testing/manual-clock.ts'
-import { PeerQuestions } from './peer-questions.ts'
+import { PeerStatusRequests } from './peer-status-requests.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
 const refused: Problem = { kind: 'unreachable', reason: 'connection refused' }
 
 function stage() {
   const clock = manualClock()
-  const link = { sent: [] as AskStatus[], isClosed: false }
+  const link = { sent: [] as StatusQuery[], isClosed: false }
   let peer!: GatewayLinkEvents<{ readonly type: string; readonly id: number }>
   let unreachable!: (problem: Problem) => void
-  const questions = new PeerQuestions(
-    (told) => (events) => {
-      ;[unreachable, peer] = [told, events]
-      const send = (message: AskStatus): void => void link.sent.push(message)
+  const requests = new PeerStatusRequests(
+    (reported) => (events) => {
+      ;[unreachable, peer] = [reported, events]
+      const send = (message: StatusQuery): void => void link.sent.push(message)
       return { host: null, beats: false, send, change: () => undefined, close: () => (link.isClosed = true) }
     },
     clock,
   )
   const ask = (election: string) =>
-    questions.ask({ election, memo: {}, signal: undefined, timeoutMs: 1000, connectedMs: undefined })
-  return { clock, link, peer, unreachable, questions, ask }
+    requests.ask({ election, memo: {}, signal: undefined, timeoutMs: 1000, connectedMs: undefined })
+  return { clock, link, peer, unreachable, questions: requests, ask }
 }
 
 it('questions that overlap share a link, which closes after the last answer', async () => {
-  const { clock, link, peer, questions, ask } = stage()
+  const { clock, link, peer, questions: requests, ask } = stage()
   const jobs = ask('jobs')
   peer.up()
   const mails = ask('mails')
@@ -38,18 +38,18 @@ it('questions that overlap share a link, which closes after the last answer', as
   expect([await mails, link.isClosed]).toEqual([{ type: 'status', id: 2 }, false])
   peer.message({ type: 'status', id: 1 })
   expect([await jobs, link.isClosed]).toEqual([{ type: 'status', id: 1 }, true])
-  expect([questions.hasRoom, clock.pendingTimers()]).toEqual([false, 0])
+  expect([requests.hasRoom, clock.pendingTimers()]).toEqual([false, 0])
 })
 
 it('a link that left a question unanswered takes no new one, because it may be dead', async () => {
-  const { clock, peer, questions, ask } = stage()
+  const { clock, peer, questions: requests, ask } = stage()
   const first = ask('jobs')
   peer.up()
   await clock.advanceAsync(500)
   void ask('mails')
-  expect(questions.hasRoom).toBe(true)
+  expect(requests.hasRoom).toBe(true)
   await clock.advanceAsync(500)
-  expect([await first, questions.hasRoom]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
+  expect([await first, requests.hasRoom]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
 })
 
 it('open questions are repeated on a new connection, and end if there is none', async () => {

@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { intervalsOf, paceFigures, paceProblems } from './pace.ts'
+import { intervalsOf, durationFigures, durationProblems } from './durations.ts'
 
 const clientGo = { leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2000 }
 
 describe('paceProblems', () => {
   it("accepts client-go's numbers", () => {
-    expect(paceProblems(clientGo)).toEqual([])
+    expect(durationProblems(clientGo)).toEqual([])
   })
 
   it.each([
@@ -14,7 +14,7 @@ describe('paceProblems', () => {
     [{ retryMs: 0 }, /^retryMs is 0: use a number of ms above 0/],
     [{ leaseMs: Number.NaN }, /^leaseMs is NaN/],
   ])('%o is refused with the value and the fix', (change, message) => {
-    const [problem, ...others] = paceProblems({ ...clientGo, ...change })
+    const [problem, ...others] = durationProblems({ ...clientGo, ...change })
     expect(problem).toMatch(message)
     expect(others).toEqual([])
   })
@@ -24,7 +24,7 @@ describe('paceFigures', () => {
   it('reports the tolerances and the cost of a 15/10/2 s pace', () => {
     // Calculated by hand: the validity is 10000 x 0.999 - 1 = 9989. A renewal comes every 3333.3 ms, and an attempt
     // takes 3333.3 ms.
-    const figures = paceFigures(clientGo, { maxClockDrift: 0.001, tickMs: 1 })
+    const figures = durationFigures(clientGo, { maxClockDrift: 0.001, tickMs: 1 })
     expect(figures.toleratedRefusalMs).toBeCloseTo(4655.67, 1)
     expect(figures.toleratedSilenceMs).toBeCloseTo(3333.33, 1)
     expect(figures.toleratedStallMs).toBeCloseTo(6655.67, 1)

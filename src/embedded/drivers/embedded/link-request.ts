@@ -5,13 +5,13 @@ import type { Cancellable } from '../../../contract/backend.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import { deferred } from '../../../waiting/deferred.ts'
 
-export interface Question<FromHolder, ToHolder, Answer> {
+export interface LinkRequest<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder
   /** Returns undefined if this message does not answer the question, or not by itself. */
   answer(message: ToHolder): Answer | undefined
 }
 
-export interface Asking extends Cancellable {
+export interface LinkRequestOptions extends Cancellable {
   readonly clock: Clock
   /** The interval between repeats, in ms. */
   readonly everyMs: number
@@ -21,10 +21,10 @@ export interface Asking extends Cancellable {
 const REPEATS_PER_PEER = 4
 
 /** @throws CANCELLED, and CLOSED when the peer of this process stopped */
-export async function askOverLink<FromHolder, ToHolder, Answer>(
+export async function requestOverLink<FromHolder, ToHolder, Answer>(
   connect: ConnectGateway<FromHolder, ToHolder>,
-  { message: question, answer: read }: Question<FromHolder, ToHolder, Answer>,
-  { clock, everyMs, signal }: Asking,
+  { message: request, answer: read }: LinkRequest<FromHolder, ToHolder, Answer>,
+  { clock, everyMs, signal }: LinkRequestOptions,
 ): Promise<Answer> {
   const { promise, resolve, reject } = deferred<Answer>()
   let timer: Timer | undefined
@@ -43,7 +43,7 @@ export async function askOverLink<FromHolder, ToHolder, Answer>(
     timer = clock.setTimer(everyMs, send)
     unanswered += 1
     if (unanswered % REPEATS_PER_PEER === 0) link.change('the cluster does not answer through this peer')
-    else link.send(question)
+    else link.send(request)
   }
   try {
     return await settledOrAborted(promise, signal)

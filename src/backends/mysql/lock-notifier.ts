@@ -16,7 +16,7 @@ const STATEMENTS = {
   drop: 'SELECT release_lock($1) AS was_held',
 }
 
-export class Bell {
+export class LockNotifier {
   readonly #link: Link<Connection>
   /** Absent if there is only one connection. */
   readonly #lockWait: LockWait<Connection> | undefined

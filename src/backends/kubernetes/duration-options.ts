@@ -1,6 +1,6 @@
 /** Calculates the timing of an election from a preset and the user's own numbers. */
 import { MandateError } from '../../errors.ts'
-import { paceProblems, type LeasePace } from '../../lease/pace.ts'
+import { durationProblems, type LeaseDurations } from '../../lease/durations.ts'
 
 /**
  * The lease is 1 s with `fast`, 15 s with `default` (as in Kubernetes' own components), and 137 s with `calm` (as in
@@ -8,13 +8,13 @@ import { paceProblems, type LeasePace } from '../../lease/pace.ts'
  */
 export type KubernetesPreset = 'fast' | 'default' | 'calm'
 
-export const kubernetesPresets: Readonly<Record<KubernetesPreset, LeasePace>> = {
+export const kubernetesPresets: Readonly<Record<KubernetesPreset, LeaseDurations>> = {
   fast: { leaseMs: 1000, renewDeadlineMs: 900, retryMs: 200 },
   default: { leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2000 },
   calm: { leaseMs: 137_000, renewDeadlineMs: 107_000, retryMs: 26_000 },
 }
 
-export interface PaceOptions {
+export interface DurationOptions {
   readonly preset?: KubernetesPreset | undefined
   readonly leaseMs?: number | undefined
   readonly renewDeadlineMs?: number | undefined
@@ -22,19 +22,19 @@ export interface PaceOptions {
 }
 
 /** @throws INVALID_OPTIONS with every condition that is not met */
-export function resolvePace({ preset = 'default', ...numbers }: PaceOptions): LeasePace {
+export function resolveDurations({ preset = 'default', ...numbers }: DurationOptions): LeaseDurations {
   const base = kubernetesPresets[preset]
-  const scaled = numbers.leaseMs === undefined ? base : scaledPace(base, numbers.leaseMs)
+  const scaled = numbers.leaseMs === undefined ? base : scaledDurations(base, numbers.leaseMs)
   const { renewDeadlineMs = scaled.renewDeadlineMs, retryMs = scaled.retryMs } = numbers
-  const pace: LeasePace = { leaseMs: scaled.leaseMs, renewDeadlineMs, retryMs }
-  const problems = paceProblems(pace)
-  if (problems.length === 0) return pace
+  const durations: LeaseDurations = { leaseMs: scaled.leaseMs, renewDeadlineMs, retryMs }
+  const problems = durationProblems(durations)
+  if (problems.length === 0) return durations
   const expected = problems.join('; ')
-  throw new MandateError('INVALID_OPTIONS', expected, { option: 'timing', value: pace, expected })
+  throw new MandateError('INVALID_OPTIONS', expected, { option: 'timing', value: durations, expected })
 }
 
 /** Scales a pace to another lease duration, keeping its proportions. */
-export function scaledPace(pace: LeasePace, leaseMs: number): LeasePace {
-  const ratio = leaseMs / pace.leaseMs
-  return { leaseMs, renewDeadlineMs: pace.renewDeadlineMs * ratio, retryMs: pace.retryMs * ratio }
+export function scaledDurations(durations: LeaseDurations, leaseMs: number): LeaseDurations {
+  const ratio = leaseMs / durations.leaseMs
+  return { leaseMs, renewDeadlineMs: durations.renewDeadlineMs * ratio, retryMs: durations.retryMs * ratio }
 }

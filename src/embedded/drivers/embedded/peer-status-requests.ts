@@ -1,8 +1,8 @@
 /** Asks one peer for its status. Questions that overlap can share the link, which closes after the last answer. */
 import type { MemoField } from '../../cluster/wire/fields.ts'
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
-import { setPatientTimer } from '../../cluster/links/handshake-timeout.ts'
-import type { AskStatus, TellStatus } from '../../cluster/wire/memos.ts'
+import { setHandshakeTimer } from '../../cluster/links/handshake-timeout.ts'
+import type { StatusQuery, StatusResponse } from '../../cluster/wire/memos.ts'
 import type { Clock, Timer } from '../../../seams/clock.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
 import { deferred } from '../../../waiting/deferred.ts'
@@ -11,7 +11,7 @@ import type { Problem } from '../../../errors/kinds.ts'
 /** This many memos of the largest size fit into the queue of a connection. */
 const OPEN_MAX = 32
 
-export interface PeerQuestion {
+export interface StatusRequestOptions {
   readonly election: string | null
   readonly memo: MemoField | undefined
   readonly signal: AbortSignal | undefined
@@ -20,16 +20,16 @@ export interface PeerQuestion {
   readonly connectedMs: number | undefined
 }
 
-interface OpenQuestion {
+interface OpenRequest {
   send(): void
-  settle(answer: TellStatus | Problem): void
+  settle(answer: StatusResponse | Problem): void
 }
 
-export class PeerQuestions {
+export class PeerStatusRequests {
   readonly #clock: Clock
-  readonly #link: GatewayLink<AskStatus>
+  readonly #link: GatewayLink<StatusQuery>
   /** By the id of the message. */
-  readonly #open = new Map<number, OpenQuestion>()
+  readonly #open = new Map<number, OpenRequest>()
   #lastId = 0
   #isUp = false
   #isResolving = false
@@ -40,7 +40,7 @@ export class PeerQuestions {
   constructor(
     connect: (
       unreachable: (problem: Problem) => void,
-    ) => ConnectGateway<AskStatus, { readonly type: string }>,
+    ) => ConnectGateway<StatusQuery, { readonly type: string }>,
     clock: Clock,
   ) {
     this.#clock = clock
@@ -48,7 +48,7 @@ export class PeerQuestions {
       resolving: (isResolving) => void (this.#isResolving = isResolving),
       up: () => {
         this.#isUp = true
-        for (const question of this.#open.values()) question.send()
+        for (const request of this.#open.values()) request.send()
       },
       down: () => void (this.#isUp = false),
       gone: ({ kind, message }) => this.#fail({ kind, reason: message }),
@@ -64,12 +64,18 @@ export class PeerQuestions {
   }
 
   /** The answer, or why there is none. */
-  async ask({ election, memo, signal, timeoutMs, connectedMs }: PeerQuestion): Promise<TellStatus | Problem> {
-    const { promise: answer, resolve: settle } = deferred<TellStatus | Problem>()
+  async ask({
+    election,
+    memo,
+    signal,
+    timeoutMs,
+    connectedMs,
+  }: StatusRequestOptions): Promise<StatusResponse | Problem> {
+    const { promise: answer, resolve: settle } = deferred<StatusResponse | Problem>()
     let timer: Timer | undefined
     const wait = (ms: number): void => {
       timer?.cancel()
-      timer = setPatientTimer(this.#clock, ms, () => {
+      timer = setHandshakeTimer(this.#clock, ms, () => {
         this.#isSpent = true
         if (this.#isResolving)
           settle({ kind: 'unknown-host', reason: `its host name was not resolved within ${ms} ms` })
@@ -100,10 +106,10 @@ export class PeerQuestions {
 
   #fail(problem: Problem): void {
     this.#isSpent = true
-    for (const question of this.#open.values()) question.settle(problem)
+    for (const request of this.#open.values()) request.settle(problem)
   }
 }
 
-function isStatus(message: { readonly type: string }): message is TellStatus {
+function isStatus(message: { readonly type: string }): message is StatusResponse {
   return message.type === 'status'
 }
