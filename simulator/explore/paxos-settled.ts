@@ -21,7 +21,7 @@ export function settledAcceptor(acceptor: Acceptor, now: number): Acceptor {
   }
   for (const session of acceptor.sessions.values()) {
     session.waits.clear()
-    session.newsSent = 0
+    session.notificationsSent = 0
     session.isContested = false
   }
   const newest = acceptor.records.at(-1)
@@ -33,7 +33,7 @@ export function settledAcceptor(acceptor: Acceptor, now: number): Acceptor {
   // Every lease has the usual length here.
   acceptor.longestUntil = 0
   if (isUnsure(acceptor, now)) return acceptor
-  return { ...acceptor, unsureUntil: -Infinity, startedAt: 0, hasToldSure: true }
+  return { ...acceptor, unsureUntil: -Infinity, startedAt: 0, hasReportedSure: true }
 }
 
 /** The acceptor does not know a session that only waits. Its first support epoch is drawn when it owns something. */

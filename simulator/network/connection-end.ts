@@ -98,7 +98,7 @@ export class End implements Connection, Sender {
     return true
   }
 
-  hasRoomFor(): boolean {
+  hasCapacityFor(): boolean {
     return true
   }
 

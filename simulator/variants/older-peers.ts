@@ -39,11 +39,11 @@ export function withOlderPeers(plan: Plan, share = SHARE_OF_PLANS): Plan {
  * recognize it. It ignores that field of other peers, and rejects a known peer that comes with another folder.
  */
 export function makeHandshakeOlder(membership: Membership): void {
-  const older: Pick<Membership, 'met' | 'letsReplace' | 'isNews'> = {
+  const older: Pick<Membership, 'met' | 'letsReplace' | 'isNew'> = {
     met: (peer, { storageId }, { known = storageId }) =>
       known === storageId ? undefined : `peer '${peer}' has another folder`,
     letsReplace: () => false,
-    isNews: () => false,
+    isNew: () => false,
   }
   Object.defineProperty(Object.assign(membership, older), 'shown', { value: undefined })
 }

@@ -137,7 +137,7 @@ export function kubernetes(options: KubernetesOptions = {}): KubernetesBackend {
     })
   const announce = announcing(options)
   const start = new ServerStart(clock)
-  const settings = { start, namespace, lease, lock, scope, timing, pace: durations, tokenBase, announce }
+  const settings = { start, namespace, lease, lock, scope, timing, durations, tokenBase, announce }
   let driver: KubernetesDriver | undefined
   const create = (env: BackendEnv): KubernetesDriver =>
     (driver = new KubernetesDriver(

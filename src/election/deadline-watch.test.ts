@@ -17,7 +17,7 @@ function scene() {
   const deadline = (name: string, atMs: number, checkEveryMs = Number.POSITIVE_INFINITY) => {
     const entry: Deadline & { atMs: number } = {
       atMs: clock.monotonicMs() + atMs,
-      lookEveryMs: checkEveryMs,
+      checkEveryMs,
       remainingMs: () => Math.max(0, entry.atMs - clock.monotonicMs()),
       expire: () => {
         expired.push(`${name} at ${clock.trueMs()}`)
@@ -73,7 +73,7 @@ describe('DeadlineWatch', () => {
 
   it('sets no timer while it has no deadline', () => {
     const { clock, watch } = scene()
-    watch.lookSoon()
+    watch.checkSoon()
     expect(clock.pendingTimers()).toBe(0)
   })
 
@@ -98,7 +98,7 @@ describe('DeadlineWatch', () => {
     const { clock, watch, deadline, expired } = scene()
     const entry = deadline('a', 1000)
     entry.atMs = clock.monotonicMs()
-    watch.lookSoon()
+    watch.checkSoon()
     expect(expired).toEqual([])
     clock.advance(0)
     expect(expired).toEqual(['a at 0'])

@@ -4,7 +4,7 @@ export interface Deadline {
   /** 0 after the deadline. */
   remainingMs(): number
   /** The deadline is checked at least this often, because timers do not run while the machine is suspended. */
-  readonly lookEveryMs: number
+  readonly checkEveryMs: number
   /** Called once from a timer when the deadline has passed. It must remove this deadline from the watch. */
   expire(): void
 }
@@ -31,7 +31,7 @@ export class DeadlineWatch {
 
   add(deadline: Deadline): void {
     this.#deadlines.add(deadline)
-    this.#arm(Math.min(deadline.remainingMs(), deadline.lookEveryMs))
+    this.#arm(Math.min(deadline.remainingMs(), deadline.checkEveryMs))
   }
 
   remove(deadline: Deadline): void {
@@ -41,7 +41,7 @@ export class DeadlineWatch {
   }
 
   /** Checks all deadlines in the next timer phase. */
-  lookSoon(): void {
+  checkSoon(): void {
     if (this.#deadlines.size > 0) this.#arm(0)
   }
 
@@ -63,7 +63,7 @@ export class DeadlineWatch {
     for (const deadline of this.#deadlines) {
       const remainingMs = deadline.remainingMs()
       if (remainingMs <= 0) deadline.expire()
-      else nextMs = Math.min(nextMs, remainingMs, deadline.lookEveryMs)
+      else nextMs = Math.min(nextMs, remainingMs, deadline.checkEveryMs)
     }
     if (this.#deadlines.size > 0) this.#arm(nextMs === Number.POSITIVE_INFINITY ? 0 : nextMs)
   }

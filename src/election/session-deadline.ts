@@ -44,7 +44,7 @@ export class LiveDeadline implements Deadline {
     this.#validMs = holderValidityMs(renewal.grantedMs, timing)
   }
 
-  get lookEveryMs(): number {
+  get checkEveryMs(): number {
     return this.#validMs / CHECKS_PER_LEASE
   }
 
@@ -72,7 +72,7 @@ export class LiveDeadline implements Deadline {
     const monotonicMs = this.#clock.monotonicMs() - this.#sentAt.monotonicMs
     this.#lapse = includesJump(elapsedMs, monotonicMs) ? 'suspended' : 'expired'
     this.#wasStalled = this.#watch.lateMs > Math.min(STALL_MS, this.#validMs / 4)
-    this.#watch.lookSoon()
+    this.#watch.checkSoon()
     return false
   }
 

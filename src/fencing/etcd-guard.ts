@@ -243,7 +243,7 @@ class Gateway {
       const token = await login?.token(signal)
       const answer = await this.#send(`${endpoint}${path}`, body, token, signal)
       if ('reply' in answer) return answer.reply
-      const { said: serverMessage, status } = answer
+      const { serverMessage, status } = answer
       const refusal = refusalOf(serverMessage)
       if (refusal?.is === 'final') throw refusal.error
       if (status === 404) throw noGateway(endpoint)
@@ -257,10 +257,10 @@ class Gateway {
   async #logIn(endpoint: string, credentials: object): Promise<string | undefined> {
     const answer = await this.#send(`${endpoint}/v3/auth/authenticate`, credentials)
     if ('reply' in answer) return answer.reply.token
-    const refusal = refusalOf(answer.said)
+    const refusal = refusalOf(answer.serverMessage)
     // If authentication is disabled, no auth token is needed. The backend does the same.
     if (refusal?.is === 'no-users') return undefined
-    throw refusal?.is === 'final' ? refusal.error : new Error(`${answer.status} ${answer.said}`)
+    throw refusal?.is === 'final' ? refusal.error : new Error(`${answer.status} ${answer.serverMessage}`)
   }
 
   /** Resolves with the reply, or with the server's error text. */
@@ -269,7 +269,7 @@ class Gateway {
     body: unknown,
     authorization?: string,
     signal?: AbortSignal,
-  ): Promise<{ readonly reply: Reply } | { readonly status: number; readonly said: string }> {
+  ): Promise<{ readonly reply: Reply } | { readonly status: number; readonly serverMessage: string }> {
     const either = linkSignals([signal && allowManyListeners(signal), timeLimit(ATTEMPT_MS)])
     try {
       const answer = await this.#fetch(url, {
@@ -282,7 +282,7 @@ class Gateway {
       const text = await answer.text()
       // The gateway wraps etcd's error text in JSON.
       const serverMessage = textIn(fieldsOf(jsonIn(text)), 'message') ?? text
-      return { status: answer.status, said: excerpt(serverMessage, 200) }
+      return { status: answer.status, serverMessage: excerpt(serverMessage, 200) }
     } finally {
       either.unlink()
     }

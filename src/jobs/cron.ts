@@ -34,7 +34,7 @@ export class CronTicks {
   }
 
   async #keepTime(): Promise<void> {
-    const { parts: deps, closing } = this.#job
+    const { deps, closing } = this.#job
     const { clock } = deps.backend.env
     let nowMs = clock.wallMs()
     let previousTick = -Infinity
@@ -50,14 +50,14 @@ export class CronTicks {
   }
 
   async #catchUp(): Promise<void> {
-    const { backend, reports, controls, job } = this.#job.parts
-    const record = await this.#job.readPatiently()
+    const { backend, reports, controls, job } = this.#job.deps
+    const record = await this.#job.readWithRetry()
     if (record === undefined) return
     reports.seen(record)
     this.#job.listing.registered()
     const current = withoutForgottenTicks(record, controls.of(job), this.#timetable)
     // If ticks are dropped, the mark stays for replicas that have read the record before the new next tick is stored.
-    if (current === record && isGone(record, controls.of(job))) this.#job.listing.endForgetting()
+    if (current === record && isGone(record, controls.of(job))) this.#job.listing.removeTombstone()
     const { nextTick } = current
     const nowMs = backend.env.clock.wallMs()
     const outstanding = this.#timetable.firstOutstanding(current)
@@ -68,7 +68,7 @@ export class CronTicks {
 
   /** A tick that another replica has begun while this one waited needs no bid. */
   async #askInWave(tick: number, { yields = false } = {}): Promise<void> {
-    const { backend, settings, waves } = this.#job.parts
+    const { backend, settings, waves } = this.#job.deps
     const { clock } = backend.env
     if (yields) await pauseAtMost(clock, HEAD_START_MS, this.#job.closing)
     const leftMs = Math.min(tick + settings.catchUpMs, this.#timetable.next(tick)) - clock.wallMs()
@@ -85,7 +85,7 @@ export class CronTicks {
 
   /** Whether another replica gets a head start, because it has just run this job quickly and will probably do so again. */
   #yieldsAt(tick: number, previousTick: number): boolean {
-    const { record, election } = this.#job.parts
+    const { record, election } = this.#job.deps
     const { history, replica } = record.newest
     const [, outcome, , , , durationMs] = history?.find((row) => row[7] === 'tick') ?? []
     const isFrequent = Math.max(tick - previousTick, this.#timetable.next(tick) - tick) <= FREQUENT_MS
@@ -94,7 +94,7 @@ export class CronTicks {
   }
 
   async #standBySoon(tick: number, record: StoredJob): Promise<void> {
-    const { clock } = this.#job.parts.backend.env
+    const { clock } = this.#job.deps.backend.env
     if (openKind(record) !== undefined) {
       await pauseAtMost(clock, STAND_BY_AFTER_MS, this.#job.closing)
       // A tick that is due reads the record anyway, and stands by if this run is still open.
@@ -105,16 +105,16 @@ export class CronTicks {
   }
 
   #ask(tick: number): void {
-    const deadline = tick + this.#job.parts.settings.catchUpMs
+    const deadline = tick + this.#job.deps.settings.catchUpMs
     void this.#job.ask({ tick, work: this.#work, source: 'cron', deadline })
   }
 
   /** After the expression has changed, corrects the next tick until no replica with the old one has written it for a while. */
   async #defendNextTick(): Promise<void> {
-    const { clock } = this.#job.parts.backend.env
+    const { clock } = this.#job.deps.backend.env
     for (let untilMs = clock.monotonicMs() + DEPLOY_MS; clock.monotonicMs() < untilMs;) {
       await pauseAtMost(clock, SLEEP_MAX_MS, this.#job.closing)
-      const record = await this.#job.readPatiently()
+      const record = await this.#job.readWithRetry()
       if (record === undefined) return
       if (record.nextTick === this.#timetable.withNextTick(record).nextTick) continue
       this.#job.advance()
@@ -124,7 +124,7 @@ export class CronTicks {
 
   /** Resolves with undefined after an error, which the bid that follows will meet and report. */
   async #peek(): Promise<StoredJob | undefined> {
-    const { parts: deps, closing } = this.#job
+    const { deps, closing } = this.#job
     const record = closing.aborted ? undefined : await deps.record.read(closing).catch(() => undefined)
     if (record !== undefined) deps.reports.seen(record)
     return record

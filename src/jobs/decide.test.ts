@@ -69,7 +69,7 @@ function factsOf(given: Given): Facts {
 /** A decision in words: what it reports, what it changes in the record, its step, and when it looks again, in seconds. */
 function summary(given: Given): string {
   const facts = factsOf(given)
-  const { reports, step, lookAtMs: pollAtMs } = decide(facts)
+  const { reports, step, pollAtMs } = decide(facts)
   const stateOf = (record: StoredJob, kind: RunKind): string => {
     const { outcome, retryAt, isFinal } = runIn(record, kind)
     const paused = kind === 'tick' && record.pausedTick !== undefined && 'paused'

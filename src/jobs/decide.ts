@@ -20,7 +20,7 @@ export interface Decision {
   readonly pending: Pending
   readonly step: Step
   /** When to read the record again and decide anew, in ms since 1970. Infinity if only an event can change anything. */
-  readonly lookAtMs: number
+  readonly pollAtMs: number
 }
 
 export type Step =
@@ -42,7 +42,7 @@ export function decide(facts: Facts): Decision {
   const record = facts.timetable?.withNextTick(held.record) ?? held.record
   const begin = dueRun(held)
   const { reports, pending, record: knownRecord } = facts.view === 'held' ? held : known
-  const decision = { reports, knownRecord, pending, lookAtMs: nextPollAtMs(known) }
+  const decision = { reports, knownRecord, pending, pollAtMs: nextPollAtMs(known) }
   if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
   const hasWork =

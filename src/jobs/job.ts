@@ -24,7 +24,7 @@ import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 export class Job {
-  readonly parts: JobDeps
+  readonly deps: JobDeps
   readonly runner: Runner
   readonly listing: Listing
   readonly #closing = new AbortController()
@@ -41,13 +41,13 @@ export class Job {
   #failure: OngoingFailure | undefined
 
   constructor(deps: JobDeps) {
-    this.parts = deps
+    this.deps = deps
     allowManyListeners(this.closing)
     this.listing = new Listing(deps)
     this.runner = new Runner(deps, {
       written: () => this.listing.recordWritten(),
       facts: () => this.#facts('held'),
-      note: (change) => (this.#pending = change(this.#pending)),
+      updatePending: (change) => (this.#pending = change(this.#pending)),
     })
   }
 
@@ -61,7 +61,7 @@ export class Job {
 
   /** Whether this job waits for the answer to a bid, or has won and is recording its start. */
   get isBidding(): boolean {
-    const { state } = this.parts.election
+    const { state } = this.deps.election
     if (state.type === 'waiting') return state.reason === 'connecting'
     return state.type === 'leading' && this.runner.run === undefined
   }
@@ -70,7 +70,7 @@ export class Job {
   get failure(): OngoingFailure | undefined {
     if (this.#failure === undefined) return undefined
     // A campaign may last as long as a run, and must not keep an earlier error alive.
-    const { state } = this.parts.election
+    const { state } = this.deps.election
     const isAccepted = state.type === 'waiting' && state.reason !== 'connecting'
     return isAccepted || this.runner.run !== undefined ? undefined : this.#failure
   }
@@ -102,17 +102,17 @@ export class Job {
     this.runner.stopCancelled()
     this.advance()
     // Another replica may have begun a triggered run already, or the store may have lost the record with a pause.
-    if (this.#campaigning === undefined) void this.#poll(() => this.parts.record.read(this.closing))
+    if (this.#campaigning === undefined) void this.#poll(() => this.deps.record.read(this.closing))
   }
 
   /** Reads the record together with the memos that all jobs share. */
   read(): Promise<StoredJob> {
-    return this.#withSharedMemos(this.parts.record.read(this.closing))
+    return this.#withSharedMemos(this.deps.record.read(this.closing))
   }
 
   /** Retries until the store answers. Resolves with undefined if the job is closed first. */
-  async readPatiently(): Promise<StoredJob | undefined> {
-    const { clock, random } = this.parts.backend.env
+  async readWithRetry(): Promise<StoredJob | undefined> {
+    const { clock, random } = this.deps.backend.env
     for (let attempt = 1; !this.closing.aborted; attempt++) {
       try {
         return await this.read()
@@ -126,17 +126,17 @@ export class Job {
 
   /** Writes the record back if the store has lost it, before a new replica can take the job for a new one. */
   readonly restoreRecord = coalesced(async () => {
-    const place = await this.parts.waves.enter(Infinity, { canWait: true })
-    await this.readPatiently()
+    const place = await this.deps.waves.enter(Infinity, { canWait: true })
+    await this.readWithRetry()
     this.advance()
-    if (this.parts.record.isLost) place.holdWhile(() => this.isBidding)
+    if (this.deps.record.isLost) place.holdWhile(() => this.isBidding)
     else place.pass()
   })
 
   storeFailed(error: unknown): void {
     if (this.closing.aborted) return
-    this.parts.reports.storeFailed(error)
-    this.parts.list.storeFailed(this.parts.job, error)
+    this.deps.reports.storeFailed(error)
+    this.deps.list.storeFailed(this.deps.job, error)
   }
 
   /** Starts nothing new, and waits for the run that is under way. */
@@ -149,11 +149,11 @@ export class Job {
     // The attempt that was under way may have planned a retry.
     this.#leaveTicksToOthers()
     await this.runner.finished()
-    await this.parts.election.close()
+    await this.deps.election.close()
   }
 
-  #facts(view: View, nowMs = this.parts.backend.env.clock.wallMs()): Facts {
-    const { job, record, controls, settings, election } = this.parts
+  #facts(view: View, nowMs = this.deps.backend.env.clock.wallMs()): Facts {
+    const { job, record, controls, settings, election } = this.deps
     const known = { record: record.newest, controls: controls.of(job), pending: this.#pending }
     return {
       ...known,
@@ -168,18 +168,18 @@ export class Job {
 
   /** Decides, sends the reports and sets the timer. The caller performs the step that is returned. */
   #decide(facts: Facts, readError?: unknown): Step {
-    const { reports, knownRecord, pending, step, lookAtMs: pollAtMs } = decide(facts)
+    const { reports, knownRecord, pending, step, pollAtMs } = decide(facts)
     this.#pending = pending
     if (readError !== undefined)
       for (const { tick } of pending.givenUp) this.#calls.get(tick)?.fail(readError)
     this.#settleCalls()
     this.#pollAt(pollAtMs)
-    for (const report of reports) this.parts.reports.send(report, knownRecord)
+    for (const report of reports) this.deps.reports.send(report, knownRecord)
     return step
   }
 
   #pollAt(atMs: number): void {
-    const { clock } = this.parts.backend.env
+    const { clock } = this.deps.backend.env
     this.#timer?.cancel()
     if (atMs === Infinity) return
     const leftMs = Math.max(0, Math.ceil(atMs - clock.wallMs()))
@@ -189,7 +189,7 @@ export class Job {
   }
 
   async #poll(read: () => Promise<StoredJob>): Promise<void> {
-    const { backend, controls, reports } = this.parts
+    const { backend, controls, reports } = this.deps
     const sentAtMs = backend.env.clock.wallMs()
     if (this.closing.aborted) return
     try {
@@ -203,7 +203,7 @@ export class Job {
   }
 
   async #campaign(): Promise<void> {
-    const { clock, random } = this.parts.backend.env
+    const { clock, random } = this.deps.backend.env
     let failures = 0
     do {
       try {
@@ -221,7 +221,7 @@ export class Job {
 
   /** A new leader means that a run may have ended. A standby that can then leave spares all others another round of bids. */
   async #campaignOnce(): Promise<void> {
-    const { backend, election, record, controls, job } = this.parts
+    const { backend, election, record, controls, job } = this.deps
     const { signal } = (this.#leave = new AbortController())
     const options: OwnCampaignOptions = {
       signal,
@@ -241,17 +241,17 @@ export class Job {
   /** A caller of `run()` gets a configuration error right away. `cron()` has no caller, so it reports and retries. */
   #failed(error: unknown): void {
     const [asked] = this.#pending.asked
-    if (asked !== undefined && !this.isCron && !this.parts.retryRule.retries(error)) {
+    if (asked !== undefined && !this.isCron && !this.deps.retryRule.retries(error)) {
       this.#calls.get(asked.tick)?.fail(error)
       this.#pending = withoutAsked(this.#pending, asked.tick)
       return this.#settleCalls()
     }
-    this.#failure = { error, since: this.#failure?.since ?? this.parts.backend.env.clock.wallMs() }
+    this.#failure = { error, since: this.#failure?.since ?? this.deps.backend.env.clock.wallMs() }
     this.storeFailed(error)
   }
 
   async #hold(leadership: HeldLeadership): Promise<void> {
-    const { record: stored, controls } = this.parts
+    const { record: stored, controls } = this.deps
     const sharesRead = controls.isBeingRead
     await this.#withSharedMemos(stored.open(this.closing))
     // A read that was sent before the win does not show who has taken a trigger since.
@@ -263,12 +263,12 @@ export class Job {
     // Without a timetable, only a caller or a lost record leads here. The call may be settled by now.
     const isRequested =
       (!this.isCron && !stored.isLost) || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
-    this.listing.ensure({ isAsking: isRequested })
+    this.listing.ensure({ isRequested })
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
-      this.listing.endForgetting({ isAsking: isRequested })
+      this.listing.removeTombstone({ isRequested })
     // A run that has fallen due meanwhile has to pass the checks above first.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)
@@ -284,7 +284,7 @@ export class Job {
 
   /** Waits until no `createSchedule` can begin `tick` any more. Resolves with false if the tick is given up first. */
   async #claim(tick: number): Promise<boolean> {
-    const { oldSchedule, record } = this.parts
+    const { oldSchedule, record } = this.deps
     const signal = this.#calls.get(tick)?.signal ?? this.closing
     try {
       await oldSchedule.claim(record.newest, tick, { signal })
@@ -317,7 +317,7 @@ export class Job {
 
   /** It happens in the background. After a failure, the next holder of the election tries again. */
   #removeFinishedTriggers(): void {
-    const { controls, reports } = this.parts
+    const { controls, reports } = this.deps
     const ids = finishedTriggers(this.#facts('held'))
     this.#pending = { ...this.#pending, removed: ids }
     if (ids.length > 0)
@@ -327,13 +327,13 @@ export class Job {
   }
 
   async #withSharedMemos(reading: Promise<StoredJob>): Promise<StoredJob> {
-    const { record, oldSchedule, controls } = this.parts
+    const { record, oldSchedule, controls } = this.deps
     await Promise.all([reading, oldSchedule.refresh(), controls.refreshBeside(reading)])
     return record.remember(oldSchedule.mergeInto(record.newest))
   }
 
   #wait({ plan: { tick, deadline } }: TickCall): void {
-    const askedAtMs = this.parts.backend.env.clock.wallMs()
+    const askedAtMs = this.deps.backend.env.clock.wallMs()
     this.#pending = withAsked(this.#pending, { tick, deadline, askedAtMs })
   }
 
@@ -341,16 +341,16 @@ export class Job {
     for (const [tick, call] of this.#calls) {
       if (call === this.#running || this.#pending.asked.some((asked) => asked.tick === tick)) continue
       this.#calls.delete(tick)
-      call.settle(this.parts.record.newest, this.parts.election.candidateId)
+      call.settle(this.deps.record.newest, this.deps.election.candidateId)
     }
   }
 
   #leaveTicksToOthers(): void {
     const facts = this.#facts('remembered')
     const decision = decide(facts)
-    for (const { tick } of decision.pending.asked) this.parts.reports.leftToOthers(tick)
+    for (const { tick } of decision.pending.asked) this.deps.reports.leftToOthers(tick)
     const { pending, reports } = withVerdictsNow(facts)
-    for (const report of reports) this.parts.reports.send(report, decision.knownRecord)
+    for (const report of reports) this.deps.reports.send(report, decision.knownRecord)
     this.#pending = { ...pending, asked: [] }
     this.#settleCalls()
   }

@@ -99,7 +99,7 @@ class ReplicaJobs implements Jobs {
   get state(): JobsState {
     const jobs = this.#allJobs
     const failures = [this.#failure, this.#shared.controls.failure, ...jobs.map(({ failure }) => failure)]
-    const running = jobs.filter(({ runner }) => runner.run !== undefined).map(({ parts: deps }) => deps.job)
+    const running = jobs.filter(({ runner }) => runner.run !== undefined).map(({ deps }) => deps.job)
     return stateOf(this.#phase, failures, running)
   }
 
@@ -180,7 +180,7 @@ class ReplicaJobs implements Jobs {
 
   #jobsNamed(name: string): readonly Job[] {
     return [this.#jobs.get(name), ...this.#retiring.keys()].filter(
-      (job): job is Job => job?.parts.job === name,
+      (job): job is Job => job?.deps.job === name,
     )
   }
 
@@ -262,7 +262,7 @@ class ReplicaJobs implements Jobs {
         tick: checkedTick(tick, nowMs),
         work,
         source,
-        deadline: nowMs + job.parts.settings.catchUpMs,
+        deadline: nowMs + job.deps.settings.catchUpMs,
       })
     })
   }
@@ -271,7 +271,7 @@ class ReplicaJobs implements Jobs {
     if (this.#closing !== undefined) throw this.#closedError()
     checkJobName(name)
     const job = this.#jobs.get(name) ?? this.#createJob(name, jobSettings(options, this.#defaults))
-    const { settings } = job.parts
+    const { settings } = job.deps
     const isUnchanged = JSON.stringify(jobSettings(options, settings)) === JSON.stringify(settings)
     check(isUnchanged, 'options', JSON.stringify(options), `the same options in every call for job '${name}'`)
     this.#jobs.set(name, job)

@@ -37,13 +37,13 @@ export class Listing {
   }
 
   /** Call it after winning the election. `isRequested` says that a caller of `run()` wants the job. */
-  ensure({ isAsking: isRequested }: { readonly isAsking: boolean }): void {
+  ensure({ isRequested }: { readonly isRequested: boolean }): void {
     const { list, job, record } = this.#deps
     if (isRequested || !this.#staysUnlisted) list.add(job, { mayBeMissing: record.isNew || record.isLost })
   }
 
   /** Lists the job again if it was forgotten, unless that may be part of a deploy and nobody `isRequested` for it. */
-  endForgetting({ isAsking: isRequested = false } = {}): void {
+  removeTombstone({ isRequested = false } = {}): void {
     const tombstone = this.#tombstone
     if (this.#staysUnlisted && !isRequested) return
     // Earlier releases erase marks.

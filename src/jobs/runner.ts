@@ -17,7 +17,7 @@ export interface RunRequest extends RunId {
 
 export interface RunnerHost {
   facts(): Facts
-  note(change: (pending: Pending) => Pending): void
+  updatePending(change: (pending: Pending) => Pending): void
   /** Called after each write of the record. */
   written(): void
 }
@@ -50,7 +50,7 @@ export class Runner {
     const { backend, settings } = this.#deps
     const started = await this.#recordStart(request, record, leadership)
     if (!leadership.isValid()) return
-    this.#host.note((pending) => withoutFalseStarts(pending, request.kind))
+    this.#host.updatePending((pending) => withoutFalseStarts(pending, request.kind))
     const { attempt: number } = runIn(started, request.kind)
     const isOpaque = request.call?.plan.source === 'node-cron'
     const attempt = new Attempt({ ...request, isOpaque }, number, leadership, settings, backend.env.clock)
@@ -121,7 +121,7 @@ export class Runner {
       { tick, replica: leadership.candidateId, token, startedAt, timeoutAt },
       kind,
     )
-    this.#host.note((pending) => withFalseStart(pending, request, token))
+    this.#host.updatePending((pending) => withFalseStart(pending, request, token))
     await this.write(started, leadership)
     if (kind === 'trigger')
       await controls.update((all) => withTriggerTaken(all, tick), {
@@ -138,7 +138,7 @@ export class Runner {
     const retryAt = found.ifRetried && retryTime(this.#host.facts(), request, runIn(started, kind))
     const end = retryAt === undefined ? found : { ...found, ...found.ifRetried, retryAt }
     // If the write fails, or meets a standby's guess, the next decision delivers the outcome.
-    this.#host.note((pending) => withUnwrittenEnd(pending, { kind, started, end }))
+    this.#host.updatePending((pending) => withUnwrittenEnd(pending, { kind, started, end }))
     const ended = withEnd(started, end, kind)
     const run = runIn(ended, kind)
     if (call !== undefined) call.retriedAttempt = retryAt === undefined ? undefined : run.attempt

@@ -55,7 +55,7 @@ function hinted<V extends VersionValue>(
     case 'acquiring':
       // The watch also reports this candidate's own write, often before its answer arrives.
       if (hint === undefined || isOwn(hint.record, state.settings)) return stay(state)
-      return stay({ ...state, phase: { ...phase, doubted: true } })
+      return stay({ ...state, phase: { ...phase, mayHaveChanged: true } })
     default:
       return stay(state)
   }
@@ -121,7 +121,7 @@ function decide<V extends VersionValue>(state: LeaseState<V>, now: Now): Step<V>
       request,
       expect,
       next,
-      doubted: false,
+      mayHaveChanged: false,
     }))
   }
   const delayMs = roundUp(waitMs)
@@ -153,7 +153,7 @@ function written<V extends VersionValue>(
       }
       const next = { ...state, unresolved: null }
       const validityMs = validityOf(grant, state.settings)
-      const { doubted: mayHaveChanged } = phase
+      const { mayHaveChanged } = phase
       if (now.elapsedMs(input.sentAt) < validityMs)
         return lead({ ...next, failures: 0 }, grant, now, mayHaveChanged)
       // The answer came after the deadline. The candidate holds the record, but must write again to lead.

@@ -32,58 +32,58 @@ function follower() {
 
 it('reports the current state, and every change once', () => {
   const f = follower()
-  expect(f.reads(0, null, 0, 0n).tell).toEqual({ is: 'vacant' })
-  expect(f.reads(1, null, 0, 0n).tell).toBeNull()
-  expect(f.reads(2, led, 1, 1n).tell).toEqual(a1)
+  expect(f.reads(0, null, 0, 0n).report).toEqual({ is: 'vacant' })
+  expect(f.reads(1, null, 0, 0n).report).toBeNull()
+  expect(f.reads(2, led, 1, 1n).report).toEqual(a1)
   // A renewal is not reported, but a change of metadata is.
-  expect(f.reads(3, led, 2, 1n).tell).toBeNull()
-  expect(f.reads(4, { ...led, metadata: { v: '2' } }, 3, 1n).tell).toEqual({ ...a1, metadata: { v: '2' } })
-  expect(f.reads(5, free, 4, 1n).tell).toEqual({ is: 'vacant' })
-  expect(f.reads(6, { ...led, holder: 'b' }, 5, 5n).tell).toEqual({ ...a1, id: 'b', token: 5n })
+  expect(f.reads(3, led, 2, 1n).report).toBeNull()
+  expect(f.reads(4, { ...led, metadata: { v: '2' } }, 3, 1n).report).toEqual({ ...a1, metadata: { v: '2' } })
+  expect(f.reads(5, free, 4, 1n).report).toEqual({ is: 'vacant' })
+  expect(f.reads(6, { ...led, holder: 'b' }, 5, 5n).report).toEqual({ ...a1, id: 'b', token: 5n })
 })
 
 it('never reports an older token, nor an older vacancy', () => {
   const f = follower()
   f.reads(0, led, 5, 5n)
-  expect(f.reads(1, { ...led, holder: 'old' }, 2, 2n).tell).toBeNull()
-  expect(f.reads(2, free, 3, 2n).tell).toBeNull()
-  expect(f.reads(3, led, 5, 5n).tell).toBeNull()
+  expect(f.reads(1, { ...led, holder: 'old' }, 2, 2n).report).toBeNull()
+  expect(f.reads(2, free, 3, 2n).report).toBeNull()
+  expect(f.reads(3, led, 5, 5n).report).toBeNull()
 })
 
 it('reports unknown after the store was restored from a backup, and then its current state', () => {
   const f = follower()
   f.reads(0, led, 5, 5n)
   const restored = { ...led, holder: 'b' }
-  expect(f.reads(1_010, restored, 2, 2n)).toMatchObject({ tell: null, againMs: [1, 1] })
-  expect(f.reads(1_011, restored, 2, 2n).tell).toMatchObject({ is: 'unknown' })
-  expect(f.reads(1_012, restored, 2, 2n).tell).toEqual({ ...a1, id: 'b', token: 2n })
+  expect(f.reads(1_010, restored, 2, 2n)).toMatchObject({ report: null, againMs: [1, 1] })
+  expect(f.reads(1_011, restored, 2, 2n).report).toMatchObject({ is: 'unknown' })
+  expect(f.reads(1_012, restored, 2, 2n).report).toEqual({ ...a1, id: 'b', token: 2n })
 })
 
 it('reports a vacancy after the lease in the record, and the same leader again at its second renewal', () => {
   const f = follower()
   f.reads(0, led, 1, 1n)
-  expect(f.reads(1_010, led, 1, 1n).tell).toBeNull()
-  expect(f.reads(1_011, led, 1, 1n).tell).toEqual({ is: 'vacant' })
+  expect(f.reads(1_010, led, 1, 1n).report).toBeNull()
+  expect(f.reads(1_011, led, 1, 1n).report).toEqual({ is: 'vacant' })
   // The store may have applied this one after the leader gave up.
-  expect(f.reads(1_020, led, 2, 1n).tell).toBeNull()
-  expect(f.reads(1_030, led, 2, 1n).tell).toBeNull()
-  expect(f.reads(1_040, led, 3, 1n).tell).toEqual(a1)
+  expect(f.reads(1_020, led, 2, 1n).report).toBeNull()
+  expect(f.reads(1_030, led, 2, 1n).report).toBeNull()
+  expect(f.reads(1_040, led, 3, 1n).report).toEqual(a1)
 })
 
 it('waits for the lease of a leader whose record was deleted', () => {
   const f = follower()
   f.reads(0, led, 1, 1n)
-  expect(f.reads(100, null, 0, 0n).tell).toBeNull()
-  expect(f.reads(1_110, null, 0, 0n).tell).toBeNull()
-  expect(f.reads(1_111, null, 0, 0n).tell).toEqual({ is: 'vacant' })
+  expect(f.reads(100, null, 0, 0n).report).toBeNull()
+  expect(f.reads(1_110, null, 0, 0n).report).toBeNull()
+  expect(f.reads(1_111, null, 0, 0n).report).toEqual({ is: 'vacant' })
 })
 
 it('reports unknown once, and the state again when the store answers', () => {
   const f = follower()
   f.reads(0, led, 1, 1n)
-  expect(f.fails(1).tell).toEqual({ is: 'unknown', cause: 'down' })
-  expect(f.fails(2).tell).toBeNull()
-  expect(f.reads(3, led, 1, 1n).tell).toEqual(a1)
+  expect(f.fails(1).report).toEqual({ is: 'unknown', cause: 'down' })
+  expect(f.fails(2).report).toBeNull()
+  expect(f.reads(3, led, 1, 1n).report).toEqual(a1)
 })
 
 it('reads again when a lease may have expired, or at its poll interval', () => {

@@ -19,7 +19,7 @@ export interface Follower<Version> {
   readonly token: bigint
   /** The last leader's lease, which is needed if its record gets deleted. */
   readonly leaseMs: number
-  readonly told: Followed | null
+  readonly lastReported: Followed | null
   /** Whether the record has been written once since its leader's lease expired. */
   readonly sawLateWrite?: boolean
 }
@@ -32,13 +32,13 @@ export interface FollowerSettings extends ClockBounds {
 export interface FollowedStep<Version> {
   readonly state: Follower<Version>
   /** The new state to report, or null if nothing has changed. */
-  readonly tell: Followed | null
+  readonly report: Followed | null
   /** The range from which the driver picks a random delay for the next read. */
   readonly againMs: readonly [min: number, max: number]
 }
 
 export function newFollower<V>(settings: FollowerSettings): Follower<V> {
-  return { observation: null, token: 0n, leaseMs: settings.leaseMs, told: null }
+  return { observation: null, token: 0n, leaseMs: settings.leaseMs, lastReported: null }
 }
 
 export function follow<V extends VersionValue>(
@@ -56,7 +56,7 @@ export function follow<V extends VersionValue>(
     const { observation: known } = state
     const leftMs = known === null ? 0 : known.sinceMs + grantorSilenceMs(state.leaseMs, settings) - nowMs
     if (leftMs > 0)
-      return { state, tell: null, againMs: [Math.min(poll[0], leftMs), Math.min(poll[1], leftMs)] }
+      return { state, report: null, againMs: [Math.min(poll[0], leftMs), Math.min(poll[1], leftMs)] }
     const cause = new MandateError('BACKEND_UNAVAILABLE', 'the store went back to an older state', {})
     return report({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryMs(settings))
   }
@@ -64,7 +64,7 @@ export function follow<V extends VersionValue>(
   const { observation: before } = state
   if (before !== null && isLateWrite(state, before, observation) && outcome.token === state.token) {
     const expired = { ...observation, sinceMs: before.sinceMs }
-    return { state: { ...state, observation: expired, sawLateWrite: true }, tell: null, againMs: poll }
+    return { state: { ...state, observation: expired, sawLateWrite: true }, report: null, againMs: poll }
   }
   const next = { ...state, observation }
   const { record } = observation
@@ -74,7 +74,7 @@ export function follow<V extends VersionValue>(
   const delayMs = roundUp(leftMs)
   const againMs = [Math.min(poll[0], delayMs), Math.min(poll[1], delayMs)] as const
   // Either the record was deleted while held, or the read is stale. The election is vacant once the lease expires.
-  if (record === null) return { state: next, tell: null, againMs }
+  if (record === null) return { state: next, report: null, againMs }
   const led: Followed = { is: 'led', id: record.holder, token: outcome.token, metadata: record.metadata }
   return report(
     { ...next, token: outcome.token, leaseMs: leaseOf(record, settings), sawLateWrite: false },
@@ -88,7 +88,7 @@ export function follow<V extends VersionValue>(
  * a second renewal shows that the leader is still there.
  */
 function isLateWrite<V>(state: Follower<V>, before: Observation<V>, now: Observation<V>): boolean {
-  if (state.told?.is !== 'vacant' || state.sawLateWrite === true || now.sinceMs === before.sinceMs)
+  if (state.lastReported?.is !== 'vacant' || state.sawLateWrite === true || now.sinceMs === before.sinceMs)
     return false
   return now.record !== null && now.record.holder === before.record?.holder
 }
@@ -120,8 +120,9 @@ function report<V>(
   followed: Followed,
   againMs: readonly [min: number, max: number],
 ): FollowedStep<V> {
-  if (state.told !== null && same(state.told, followed)) return { state, tell: null, againMs }
-  return { state: { ...state, told: followed }, tell: followed, againMs }
+  if (state.lastReported !== null && same(state.lastReported, followed))
+    return { state, report: null, againMs }
+  return { state: { ...state, lastReported: followed }, report: followed, againMs }
 }
 
 function same(a: Followed, b: Followed): boolean {

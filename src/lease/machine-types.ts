@@ -134,7 +134,7 @@ export type Phase<Version> =
       readonly expect: Version
       readonly next: LeaseRecord
       /** A watch reported another holder while the write was in flight. */
-      readonly doubted: boolean
+      readonly mayHaveChanged: boolean
     }
   | Leading<Version>
 

@@ -22,7 +22,7 @@ export interface FailureSummary {
   readonly heldKeys: number
   readonly isRunning: boolean
   /** How many keys keep failing. */
-  readonly chronicKeys: number
+  readonly failingKeys: number
   readonly examples: readonly KeyFailure[]
   /** Whether its keys lie in more than one slot. */
   readonly spansSlots: boolean
@@ -72,7 +72,7 @@ export class KeyFailures {
     return {
       heldKeys,
       isRunning: heldKeys > 0 && 2 * this.#streaks.size <= heldKeys,
-      chronicKeys: failing.length,
+      failingKeys: failing.length,
       examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error })),
       spansSlots: spansSlots(this.#held),
       allFailedSinceMs: isBroken

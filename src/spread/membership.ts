@@ -99,7 +99,7 @@ export class Membership {
   async #offerToPlan(seat: number, signal: AbortSignal): Promise<void> {
     const { clock } = this.#context.env
     // The first replica to return from an outage must not assign every key to itself.
-    const own = { seat, patientUntilMs: clock.monotonicMs() + (this.#suspectsOutage ? RETURN_MS : 0) }
+    const own = { seat, keepSlotsUntilMs: clock.monotonicMs() + (this.#suspectsOutage ? RETURN_MS : 0) }
     await answerWithin(this.#events.planSeen, undefined, { clock, ms: GATHER_MS, signal })
     if (signal.aborted) return
     await this.#planning.lead((leadership) => publishPlans(this.#context, own, leadership), { signal })

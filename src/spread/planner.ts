@@ -17,7 +17,7 @@ const BATCH_MS = 5
 export interface PlannerSeat {
   readonly seat: number
   /** Until this monotonic time, missing replicas keep their slots. */
-  readonly patientUntilMs: number
+  readonly keepSlotsUntilMs: number
 }
 
 export async function publishPlans(
@@ -57,7 +57,7 @@ function nextPlan(
   const agesMs = roster.agesMs()
   if (agesMs === undefined) return undefined
   const isAnyMissing = last?.seats.some((seat) => !agesMs.has(seat)) === true
-  if (isAnyMissing && context.env.clock.monotonicMs() < own.patientUntilMs) return undefined
+  if (isAnyMissing && context.env.clock.monotonicMs() < own.keepSlotsUntilMs) return undefined
   const { weights } = context.keys
   const seats = [...agesMs.keys()].toSorted((a, b) => a - b)
   const settled = settledSeats(agesMs, context.settings.settleMs)

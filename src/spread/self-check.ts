@@ -61,12 +61,12 @@ export class SelfCheck {
     if (this.isAway) this.#returnIfNeeded(seat)
     else if (this.#isAtFault(summary)) this.#stepAside(summary)
     else this.#forgiveIfRecovered(summary)
-    const { isRunning, chronicKeys: failingKeys, examples } = summary
-    if (this.#absence === undefined) return { isRunning, chronicKeys: failingKeys, examples, aside: null }
+    const { isRunning, failingKeys, examples } = summary
+    if (this.#absence === undefined) return { isRunning, failingKeys, examples, aside: null }
     // A replica under suspicion must not count as evidence that another replica's keys could run elsewhere.
     return {
       isRunning: false,
-      chronicKeys: failingKeys,
+      failingKeys,
       examples: failingKeys > 0 ? examples : this.#absence.examples,
       aside: this.isAway ? 'away' : 'retrying',
     }
@@ -87,7 +87,7 @@ export class SelfCheck {
     return hasFailedAgain && nowMs - this.#suspectSinceMs >= SUSPICION_MS
   }
 
-  #stepAside({ chronicKeys: failingKeys, examples }: FailureSummary): void {
+  #stepAside({ failingKeys, examples }: FailureSummary): void {
     const count = (this.#absence?.count ?? 0) + 1
     const awayMs = exponentialMs(count, AWAY_FIRST_MS, AWAY_MAX_MS)
     this.#absence = { count, examples, untilMs: this.#context.env.clock.monotonicMs() + awayMs }

@@ -12,9 +12,9 @@ const NEVER = '0 0 29 2 *'
 /** Settled replicas that all have the job `sync`, and a process without it. */
 async function fleet(
   size: number,
-  { expression = NEVER, workMs = 0, leaseMs = LEASE_MS, hasNotices: hasNotifications = true } = {},
+  { expression = NEVER, workMs = 0, leaseMs = LEASE_MS, hasNotifications = true } = {},
 ) {
-  const { clock, server, start, within } = scene({ hasNotices: hasNotifications })
+  const { clock, server, start, within } = scene({ hasNotifications })
   const runs: { readonly process: ModelProcess; readonly atMs: number }[] = []
   const all: { readonly process: ModelProcess; readonly jobs: Jobs }[] = []
   const open = (id: string): (typeof all)[number] => {
@@ -116,7 +116,7 @@ test('where notices arrive, three idle replicas send at most 40 requests a minut
 })
 
 test('where no notices arrive, a trigger waits for at most one poll of 2 s', async () => {
-  const { triggerDelay } = await fleet(1, { hasNotices: false })
+  const { triggerDelay } = await fleet(1, { hasNotifications: false })
   for (let round = 0; round < 3; round++) expect(await triggerDelay()).toBeLessThan(2100)
 })
 

@@ -10,7 +10,7 @@ test.each([
 ])(
   '$replicas replicas run every tick of a job that takes $workMs ms and is due every $everyS s',
   async ({ replicas, everyS, workMs, leaseMs }) => {
-    const { clock, start, within } = scene({ hasNotices: false })
+    const { clock, start, within } = scene({ hasNotifications: false })
     const ticks: number[] = []
     const processes = Array.from({ length: replicas }, (_, index) => start(`r${index}`, leaseMs))
     for (const process of processes) {
@@ -28,7 +28,7 @@ test.each([
 )
 
 test('a replica that is asked to resign leaves the waiting tick to a standby', async () => {
-  const { clock, server, start, within } = scene({ hasNotices: false })
+  const { clock, server, start, within } = scene({ hasNotifications: false })
   const runners: string[] = []
   for (const process of [start('a', 10_000), start('b', 10_000)]) {
     const jobs = createJobs({ name: 'jobs', backend: process.backend, timezone: 'UTC' })

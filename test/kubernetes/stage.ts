@@ -86,7 +86,7 @@ function processOn(api: FakeApiServer, options: DurationOptions, clock: MortalCl
     announce: undefined,
   } as const
   const backend = defineStore(
-    (env) => new KubernetesDriver({ access, ...names, timing, pace: durations, tokenBase: 0n }, env),
+    (env) => new KubernetesDriver({ access, ...names, timing, durations, tokenBase: 0n }, env),
     { clock, timing, onBackgroundFailure: (failure) => void failures.push(failure) },
   )
   return {

@@ -58,7 +58,7 @@ export class RaftWorld extends PeerWorld<PeerMessage, HolderMessage, GatewayMess
       { store, env, timing },
       (on) => new RaftSession({ ...options, connect, on }),
     )
-    return Object.assign(session, { opened: (o: Cancellable) => driver.life.opened(o) }) as WorldSession
+    return Object.assign(session, { opened: (o: Cancellable) => driver.lifecycle.opened(o) }) as WorldSession
   }
 }
 

@@ -144,7 +144,7 @@ export class KeyWatches {
     if (key === '') this.#endQueries()
     const query = new Query(this.#options, key, {
       next: () => ++this.#requests,
-      tell: (answer) => {
+      emit: (answer) => {
         for (const name of key === '' ? [...this.#followers.keys()] : [key])
           for (const follower of this.#followers.get(name) ?? []) answer(name, follower)
       },
@@ -181,7 +181,7 @@ interface QueryHost {
   /** The number of the next request. */
   next(): number
   /** Calls `answer` for each follower of the query. */
-  tell(answer: Answer): void
+  emit(answer: Answer): void
   /** Called when the query is denied. Returns true if single-key queries have replaced it. */
   forbidden(error: unknown): boolean
 }
@@ -284,7 +284,7 @@ class Query {
 
   #emit(answer: Answer): void {
     this.#last = answer
-    this.#host.tell(answer)
+    this.#host.emit(answer)
   }
 }
 

@@ -64,7 +64,7 @@ export class Campaign {
    * lead.
    */
   async acquire(yieldUntilMs: number): Promise<bigint> {
-    const { env, history: dataLoss } = this.#context
+    const { env, dataLoss } = this.#context
     this.#yieldUntilMs = yieldUntilMs
     const token = await this.#win()
     const waitMs = dataLoss.workFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
@@ -115,7 +115,7 @@ export class Campaign {
     const row = await read(this.claim.election)
     const isIntact = row.token === token && row.session === this.#session.id
     if (isIntact || token !== this.#token || this.claim.signal.aborted) return
-    if (row.token <= token) this.#context.history.lostWrites()
+    if (row.token <= token) this.#context.dataLoss.lostWrites()
     this.#unlisten?.()
     this.#hold(undefined, undefined)
     this.#session.leftBehind()
@@ -136,7 +136,7 @@ export class Campaign {
   }
 
   async #win(): Promise<bigint> {
-    const { env, history: dataLoss } = this.#context
+    const { env, dataLoss } = this.#context
     const { election: name, signal } = this.claim
     const reader = new RowReader(this.#context, name, signal, () =>
       this.#session.exchange(name, undefined, signal),
@@ -167,7 +167,7 @@ export class Campaign {
 
   #bid(token: bigint): Promise<NamedRow> {
     const { election: name, exclusivity, metadata, signal } = this.claim
-    const { highest } = this.#context.history
+    const { highest } = this.#context.dataLoss
     const above = highest > token ? highest : token
     const isBlocked = this.#vacancy?.token === token && this.#vacancy.bids > 1
     const bid = { name, token, above, exclusivity, isBlocked, metadata: JSON.stringify(metadata) }
@@ -184,7 +184,7 @@ export class Campaign {
   #compareWithLast(row: NamedRow): void {
     const { token, lease } = row
     const last = this.#lastLeader
-    if (last !== undefined && token < last.token) this.#context.history.lostWrites(last.seenAtMs)
+    if (last !== undefined && token < last.token) this.#context.dataLoss.lostWrites(last.seenAtMs)
     if (last !== undefined && token > last.token && lease !== null) this.claim.rivalIsAlive?.(leaderIn(row))
     this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
   }
@@ -225,7 +225,7 @@ export class Campaign {
    */
   #reservedMs({ token, holder, metadata }: NamedRow, vacantMs: number): number {
     if (metadata !== null || holder === null || holder === this.#session.candidateId) return 0
-    const ageMs = (this.#context.history.serverClock.earliestUs() - Number(token)) / 1000
+    const ageMs = (this.#context.dataLoss.serverClock.earliestUs() - Number(token)) / 1000
     return RESERVED_POLLS * this.#context.pollMs - Math.max(ageMs, vacantMs)
   }
 
@@ -245,7 +245,7 @@ export class Campaign {
     this.#wonAtMs = this.#context.env.clock.monotonicMs()
     // Remove the standby row later, so that the work need not wait while that request is built and sent.
     if (this.#standby !== undefined) this.#context.env.clock.afterPoll(() => this.#stopWaiting())
-    this.#unlisten = this.#context.notices.listen(name, ({ by, freed }) => {
+    this.#unlisten = this.#context.notifier.listen(name, ({ by, freed }) => {
       // A failure can be ignored, because the renewals would then fail as well.
       if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)
     })

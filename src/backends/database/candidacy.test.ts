@@ -36,7 +36,7 @@ describe('a candidate', () => {
   })
 
   it('hears of a rival that wins while it waits, but not of the leader that it found', async () => {
-    const { clock, start, within, lead, enter } = contractScene({ hasNotices: false })
+    const { clock, start, within, lead, enter } = contractScene({ hasNotifications: false })
     const first = await lead(start('a'))
     const { events } = await enter(start('b'))
     await clock.advanceAsync(0.22 * LEASE_MS)
@@ -127,7 +127,7 @@ describe('a candidate', () => {
     const first = await lead(start('a'))
     let notifier: Notifier | undefined
     const b = start('b', LEASE_MS, (table, env) => {
-      notifier = env.notices
+      notifier = env.notifier
       return table
     })
     const next = b.election('job').campaign()
@@ -140,7 +140,7 @@ describe('a candidate', () => {
 
 describe('a leader', () => {
   it('that leaves is told whether the election was still its own, and frees no other', async () => {
-    const { server, start, within, enter } = contractScene({ hasNotices: false })
+    const { server, start, within, enter } = contractScene({ hasNotifications: false })
     const first = await enter(start('a'))
     server.sessions.delete('a')
     const second = await enter(start('b'))

@@ -8,7 +8,7 @@ import { seededRandom } from '../../testing/seeded-random.ts'
 
 function world(hasNotifications: boolean): ConformanceWorld {
   const clock = manualClock()
-  const server = new ModelServer(clock, { hasNotices: hasNotifications })
+  const server = new ModelServer(clock, { hasNotifications })
   const random = seededRandom(1)
   const processes = new Map<Backend, ModelProcess>()
   const of = (backend: Backend): ModelProcess => processes.get(backend)!

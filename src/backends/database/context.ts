@@ -11,10 +11,10 @@ import { Snapshot } from './snapshot.ts'
 
 export interface Database {
   readonly table: ElectionTable
-  readonly notices: Notifier
+  readonly notifier: Notifier
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: DataLossTracker
+  readonly dataLoss: DataLossTracker
 }
 
 /**
@@ -32,10 +32,10 @@ const UNEXPLAINED_MS = 1000
 /** The connection and the state that the sessions and observers of one driver share. */
 export class DatabaseContext implements Database {
   readonly table: ElectionTable
-  readonly notices: Notifier
+  readonly notifier: Notifier
   readonly env: BackendEnv
   readonly timing: LeaseTiming
-  readonly history: DataLossTracker
+  readonly dataLoss: DataLossTracker
   readonly leases: Leases
   readonly pollMs: number
   readonly closed = new AbortController()
@@ -52,12 +52,12 @@ export class DatabaseContext implements Database {
   #explainedUntilMs = -Infinity
   #stampUs = 0
 
-  constructor({ table, notices: notifier, env, timing, history: dataLoss }: Database) {
+  constructor({ table, notifier, env, timing, dataLoss }: Database) {
     this.table = table
-    this.notices = notifier
+    this.notifier = notifier
     this.env = env
     this.timing = timing
-    this.history = dataLoss
+    this.dataLoss = dataLoss
     this.leases = dataLoss.leases
     this.pollMs = Math.min(POLL_MAX_MS, timing.leaseMs * POLL_SHARE)
     const requestMs = Math.min(REQUEST_MAX_MS, timing.leaseMs * REQUEST_SHARE)
@@ -80,7 +80,7 @@ export class DatabaseContext implements Database {
 
   /** Sends a request that has reached the head of the queue, and updates the shared state from its response. */
   async sync(request: SyncRequest, call: Call): Promise<Snapshot> {
-    const { history: dataLoss, leases } = this
+    const { dataLoss, leases } = this
     const view = await this.table.sync({ ...request, names: [...new Set(request.names)] }, call)
     // After a timeout, newer answers may have overtaken this one.
     call.signal.throwIfAborted()
@@ -122,7 +122,7 @@ export class DatabaseContext implements Database {
    */
   aliveForMs({ lease }: NamedRow): number {
     if (lease === null) return 0
-    return Math.max(0, lease.expiresAtUs - this.history.serverClock.earliestUs()) / 1000
+    return Math.max(0, lease.expiresAtUs - this.dataLoss.serverClock.earliestUs()) / 1000
   }
 
   /** Deletes the session of a row unless it has been renewed, which makes all its elections vacant. */
@@ -142,7 +142,7 @@ export class DatabaseContext implements Database {
 
   /** Returns a token for a row of `puts`, which is roughly the server's time and differs from the previous one. */
   stamp(): bigint {
-    const nowUs = this.history.serverClock.earliestUs()
+    const nowUs = this.dataLoss.serverClock.earliestUs()
     const isTaken = nowUs <= this.#stampUs && this.#stampUs - nowUs < 1_000_000
     this.#stampUs = isTaken ? this.#stampUs + 1 : nowUs
     return BigInt(this.#stampUs)
@@ -153,7 +153,7 @@ export class DatabaseContext implements Database {
     const nowMs = this.env.clock.monotonicMs()
     if (waitMs < UNEXPLAINED_MS || nowMs < this.#explainedUntilMs) return
     this.#explainedUntilMs = nowMs + waitMs
-    const message = `${this.history.explain(leaseMs)}. This process starts leading in ${Math.round(waitMs / 1000)} s at the earliest`
+    const message = `${this.dataLoss.explain(leaseMs)}. This process starts leading in ${Math.round(waitMs / 1000)} s at the earliest`
     this.env.report({
       during: 'waiting for a lease to end',
       activity: 'await-lease',

@@ -177,7 +177,7 @@ describe('a running process', () => {
   })
 
   it('counts that wait from its warning, because the leader may renew until it reads the warning', async () => {
-    const { clock, server, start, within, leadMany } = scene({ hasNotices: false })
+    const { clock, server, start, within, leadMany } = scene({ hasNotifications: false })
     const [a, b] = [start('a'), start('b')]
     // Each renewal rereads 50 elections, so the leader is slow to miss the last of these.
     const forgotten = (await leadMany(a, 200)).at(-1)!

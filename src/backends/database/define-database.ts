@@ -86,7 +86,7 @@ function hintFor(database: unknown): string {
 
 export interface TableEnv {
   readonly env: BackendEnv
-  readonly notices: Notifier
+  readonly notifier: Notifier
   readonly leaseMs: number
   /** How long opening a connection may take. */
   readonly connectMs: number
@@ -113,14 +113,14 @@ export function defineDatabase(
         env.report({ during: 'reading the URL of the database', error })
       const dataLoss = (shared ??= new DataLossTracker(env.clock, leaseMs))
       const notifier = new Notifier(env.clock)
-      const table = create({ env, notices: notifier, leaseMs, connectMs, suspect: () => dataLoss.suspect() })
+      const table = create({ env, notifier, leaseMs, connectMs, suspect: () => dataLoss.suspect() })
       return new DatabaseDriver({
         capabilities,
         table,
-        notices: notifier,
+        notifier,
         env,
         timing,
-        history: dataLoss,
+        dataLoss,
         sweeper,
         ...sessions,
       })

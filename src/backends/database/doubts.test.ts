@@ -23,7 +23,7 @@ function emptyStore() {
   const start = () => {
     const dataLoss = new DataLossTracker(clock, LEASE_MS)
     return {
-      history: dataLoss,
+      dataLoss,
       adopt: async (safeFromUs: number | undefined) =>
         dataLoss.adopt(await read(), { ...table, safeFromUs: async () => safeFromUs }, call),
       /** Makes a request, as a session does, and returns how long a candidate with this lease has to wait after it. */
@@ -94,7 +94,7 @@ describe('the wait', () => {
 
   it('counts from the first answer after the server has refused a write as a replica', async () => {
     const { clock, start, a } = await watchedStore()
-    a.history.suspect()
+    a.dataLoss.suspect()
     clock.advance(5000)
     expect([await a.waitMs(), await start().waitMs()]).toEqual([LEASE_MS, LEASE_MS])
     clock.advance(LEASE_MS)
@@ -139,8 +139,8 @@ describe('the wait', () => {
 
   it.each([500, 7000])('comes before the bid after a lost session (lease: %i ms)', async (leaseMs) => {
     const { clock, a } = await watchedStore()
-    a.history.away()
-    expect(a.history.bidFromMs(leaseMs) - clock.monotonicMs()).toBe(Math.max(leaseMs, LEASE_MS))
+    a.dataLoss.away()
+    expect(a.dataLoss.bidFromMs(leaseMs) - clock.monotonicMs()).toBe(Math.max(leaseMs, LEASE_MS))
   })
 })
 
@@ -153,7 +153,7 @@ describe('the note', () => {
     await start().waitMs()
     clock.advance(400)
     await a.waitMs()
-    a.history.lostWrites(lastSeenAtMs)
+    a.dataLoss.lostWrites(lastSeenAtMs)
     expect([await a.waitMs(), await start().waitMs()]).toEqual([LEASE_MS, LEASE_MS - 400])
   })
 
@@ -163,7 +163,7 @@ describe('the note', () => {
     await a.waitMs()
     const lastSeenAtMs = clock.monotonicMs()
     clock.advance(400)
-    a.history.lostWrites(lastSeenAtMs)
+    a.dataLoss.lostWrites(lastSeenAtMs)
     await a.waitMs()
     expect(await start().waitMs()).toBe(LEASE_MS)
   })
@@ -172,7 +172,7 @@ describe('the note', () => {
     const { clock, server, start, a } = await watchedStore()
     const b = start()
     await b.waitMs()
-    b.history.lostWrites()
+    b.dataLoss.lostWrites()
     await b.waitMs()
     await a.waitMs()
     clock.advance(5000)
@@ -190,8 +190,8 @@ describe('the explanation of a wait', () => {
     server.promote(0)
     await a.waitMs()
     const reason = `the server was restarted or replaced, ${atWork}`
-    expect(a.history.explain(LEASE_MS)).toBe(`${reason}, and the candidate 'slow' has the longest lease`)
-    expect(a.history.explain(5000)).toBe(reason)
+    expect(a.dataLoss.explain(LEASE_MS)).toBe(`${reason}, and the candidate 'slow' has the longest lease`)
+    expect(a.dataLoss.explain(5000)).toBe(reason)
   })
 
   it("names no candidate if the backend's own lease is as long as any", async () => {
@@ -199,7 +199,7 @@ describe('the explanation of a wait', () => {
     addSession('usual', LEASE_MS)
     server.promote(0)
     await a.waitMs()
-    expect(a.history.explain(500)).toBe(`the server was restarted or replaced, ${atWork}`)
+    expect(a.dataLoss.explain(500)).toBe(`the server was restarted or replaced, ${atWork}`)
   })
 
   it('gives the latest doubt, and not an older note that was read after it', async () => {
@@ -207,8 +207,8 @@ describe('the explanation of a wait', () => {
     server.promote(0)
     await start().waitMs()
     clock.advance(100)
-    a.history.away()
+    a.dataLoss.away()
     await a.waitMs()
-    expect(a.history.explain(LEASE_MS)).toBe(`this process lost its session, ${atWork}`)
+    expect(a.dataLoss.explain(LEASE_MS)).toBe(`this process lost its session, ${atWork}`)
   })
 })

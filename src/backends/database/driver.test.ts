@@ -112,7 +112,7 @@ describe('requests', () => {
 
 describe('a leader that resigns and campaigns again where standbys poll', () => {
   it('leaves the election to a standby', async () => {
-    const { clock, start, within } = scene({ hasNotices: false })
+    const { clock, start, within } = scene({ hasNotifications: false })
     const elections = ['a', 'b'].map((id) => start(id, 30_000).election('job'))
     let leadership = await within(50, elections[0]!.campaign())
     let next = elections[1]!.campaign()
@@ -127,7 +127,7 @@ describe('a leader that resigns and campaigns again where standbys poll', () => 
   })
 
   it('leads again without waiting for a poll if nobody else waits', async () => {
-    const { clock, start, within } = scene({ hasNotices: false })
+    const { clock, start, within } = scene({ hasNotifications: false })
     const election = start('a', 30_000).election('job')
     const leadership = await within(50, election.campaign())
     await clock.advanceAsync(5000)

@@ -54,7 +54,7 @@ export class DatabaseDriver implements StoreDriver {
       return (await this.#context.swaps.add({ name, from, to }, o.signal)).has(name) ? MEMO_STORED : undefined
     },
     onRelease: async (election, listener) => {
-      const { notices: notifier } = this.#context
+      const { notifier } = this.#context
       // A notice without a session stands for a gap, in which any change may have been missed.
       const close = notifier.listen(
         election,
@@ -82,13 +82,13 @@ export class DatabaseDriver implements StoreDriver {
 
   async scope(o: Cancellable): Promise<string> {
     if (this.#hasStore === undefined) await this.#prepare(o)
-    if (this.#context.history.scope === undefined) await this.#context.read(DATA_LOSS_MARKER, o.signal)
+    if (this.#context.dataLoss.scope === undefined) await this.#context.read(DATA_LOSS_MARKER, o.signal)
     return this.scopeOf()
   }
 
   /** Empty until the store exists. Nobody leads before that, so no token has this scope. */
   scopeOf(): string {
-    return this.#context.history.scope ?? ''
+    return this.#context.dataLoss.scope ?? ''
   }
 
   async open(request: SessionRequest, on: SessionEvents, o: Cancellable): Promise<SessionDriver> {
@@ -150,7 +150,7 @@ export class DatabaseDriver implements StoreDriver {
   }
 
   async #createIfMissing(o: Cancellable): Promise<void> {
-    const { table, history: dataLoss } = this.#context
+    const { table, dataLoss } = this.#context
     if (await this.#prepare(o)) return
     const create = (call: Call): Promise<void> => table.create(dataLoss.scope, call)
     this.#creating ??= this.#withStartupTimeout(create).finally(() => (this.#creating = undefined))

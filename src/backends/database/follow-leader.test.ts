@@ -15,7 +15,7 @@ it('pauses between reads that each lose their connection', async () => {
     throw new Error('the connection was lost')
   }
   const on = { led: () => undefined, vacant: () => undefined, unknown: () => undefined }
-  const following = followLeader('billing', on, { notices: notifier, read, againInMs: () => 10_000 })
+  const following = followLeader('billing', on, { notifier, read, againInMs: () => 10_000 })
   await clock.advanceAsync(1000)
   following.close()
   expect(reads).toBe(10)

@@ -3,7 +3,7 @@ import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import type { Notifier } from './notifier.ts'
 
 export interface Readings {
-  readonly notices: Notifier
+  readonly notifier: Notifier
   /**
    * Resolves with undefined if the result is older than an earlier one. `isNoticed` is true if there may be a new
    * leader.
@@ -17,7 +17,7 @@ export interface Readings {
 export function followLeader(
   name: string,
   on: ObserveEvents,
-  { notices: notifier, read, againInMs }: Readings,
+  { notifier, read, againInMs }: Readings,
 ): { close(): void } {
   const closed = new AbortController()
   const reader = notifier.reader(name, closed.signal)
@@ -31,7 +31,7 @@ export function followLeader(
         else if (leader !== undefined) updates.led(leader)
       } catch (error) {
         updates.unknown(error)
-        await reader.rest()
+        await reader.backOff()
       }
       isNoticed = (await reader.next(againInMs())) !== undefined
     }

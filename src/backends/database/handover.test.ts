@@ -63,7 +63,7 @@ describe('a transfer', () => {
 describe('a leader that resigns and campaigns again', () => {
   interface Term {
     readonly ledMs: number
-    readonly hasNotices?: boolean
+    readonly hasNotifications?: boolean
     readonly isAsked?: boolean
     readonly isJob?: boolean
     readonly isUrgent?: boolean
@@ -72,7 +72,7 @@ describe('a leader that resigns and campaigns again', () => {
 
   // With a lease of 30 s, standbys poll every 3 s, and sessions are renewed every 10 s.
   it.for<[number, string, Term]>([
-    [100, 'notices arrive', { ledMs: 5000, hasNotices: true }],
+    [100, 'notices arrive', { ledMs: 5000, hasNotifications: true }],
     [100, 'none is listed yet', { ledMs: 5000, isAlone: true }],
     [3100, 'standbys poll', { ledMs: 5000 }],
     [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9970 }],
@@ -83,13 +83,13 @@ describe('a leader that resigns and campaigns again', () => {
   ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
     const {
       ledMs,
-      hasNotices: hasNotifications = false,
+      hasNotifications = false,
       isAsked = false,
       isJob = false,
       isAlone = false,
       isUrgent,
     } = term
-    const { clock, start, within } = scene({ hasNotices: hasNotifications })
+    const { clock, start, within } = scene({ hasNotifications })
     const [a, b] = [start('a', 30_000), start('b', 30_000)]
     const election = a.election('job')
     const options = { [HINTS]: { takesTurns: !isJob, isUrgent }, onHandoverRequest: () => undefined }

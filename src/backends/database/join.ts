@@ -61,7 +61,7 @@ export async function join(
 
 /** Reads the session's row, and decides whether a new process can trust the store. */
 async function firstView(context: DatabaseContext, session: NewSession, o: Cancellable): Promise<View> {
-  const { history: dataLoss, table, sessionQueue } = context
+  const { dataLoss, table, sessionQueue } = context
   let isAdopted = false
   const read = async (call: Call): Promise<View | undefined> => {
     const { view } = await context.sync({ session, names: [DATA_LOSS_MARKER] }, call)

@@ -26,7 +26,7 @@ export class Leftovers {
     this.#context = context
     this.#session = session
     this.#isCampaigning = isCampaigning
-    this.#version = context.history.version
+    this.#version = context.dataLoss.version
     this.#checkedAtMs = context.env.clock.monotonicMs()
   }
 
@@ -43,7 +43,7 @@ export class Leftovers {
    * release.
    */
   async freeIfDue(): Promise<void> {
-    const { env, history: dataLoss } = this.#context
+    const { env, dataLoss } = this.#context
     if (this.#isChecking || this.#releasedAtMs === -Infinity) return
     const nowMs = env.clock.monotonicMs()
     const pauseMs = KEPT_LEASES * this.#session.leaseMs

@@ -60,7 +60,7 @@ it('wakes the readers once when a connection with notices is lost', async () => 
     return Promise.resolve({ close: () => Promise.resolve() })
   }
   const { signal } = new AbortController()
-  await new Link({ clock, notices: notifier, connectMs: 2000, open }).run(signal, () => Promise.resolve())
+  await new Link({ clock, notifier, connectMs: 2000, open }).run(signal, () => Promise.resolve())
   const reader = notifier.reader('billing', signal)
   const isWoken = async (): Promise<boolean> => {
     const next = reader.next(1000)

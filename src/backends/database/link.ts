@@ -7,7 +7,7 @@ import type { Notifier } from './notifier.ts'
 export interface LinkOptions<Open> {
   readonly clock: Clock
   /** The notices that arrive over this connection. */
-  readonly notices?: Notifier
+  readonly notifier?: Notifier
   readonly connectMs: number
   /** A likely reason, other than the network, why no connection can be opened. */
   readonly hint?: string | undefined
@@ -75,7 +75,7 @@ export class Link<Open extends { close(): Promise<void> }> {
   }
 
   #connect(): Promise<Open> {
-    const { clock, notices: notifier, connectMs, hint, open } = this.#options
+    const { clock, notifier, connectMs, hint, open } = this.#options
     const attempt = (this.#attempt = new AbortController())
     const timer = clock.setTimer(connectMs, () =>
       attempt.abort(
@@ -112,7 +112,7 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   #drop(connection: Promise<Open>): void {
     if (this.#connection !== connection) return
-    const { notices: notifier } = this.#options
+    const { notifier } = this.#options
     this.#connection = undefined
     this.current = undefined
     if (notifier !== undefined) notifier.arrive = false

@@ -33,7 +33,7 @@ export async function listElections(
   }
   const elections = [...listings.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
   const memos = election === undefined ? await electionsWithMemo(context, signal) : []
-  return { elections, ...(memos.length > 0 && { memos }), hasMore, tokenScope: context.history.scope ?? '' }
+  return { elections, ...(memos.length > 0 && { memos }), hasMore, tokenScope: context.dataLoss.scope ?? '' }
 }
 
 async function electionsWithMemo(
@@ -57,6 +57,6 @@ function listingOf(
   if (expiresInMs === 0)
     return { name, exclusivity, leader: null, heldMs: null, expiresInMs: null, waiting: [] }
   // The token is the time of the win.
-  const heldMs = Math.max(0, Math.round((context.history.serverClock.earliestUs() - Number(token)) / 1000))
+  const heldMs = Math.max(0, Math.round((context.dataLoss.serverClock.earliestUs() - Number(token)) / 1000))
   return { name, exclusivity, leader: leaderIn(row), heldMs, expiresInMs, waiting: [] }
 }

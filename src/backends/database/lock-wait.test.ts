@@ -12,7 +12,7 @@ function setUp() {
   const env = { clock: withBothNames(clock), random: seededRandom(1), report: () => undefined }
   const options = {
     env,
-    notices: new Notifier(env.clock),
+    notifier: new Notifier(env.clock),
     suspect: () => undefined,
     leaseMs: 1000,
     connectMs: 1000,

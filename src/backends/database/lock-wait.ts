@@ -70,7 +70,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   }
 
   async #wait(leader: WatchedLeader, elections: ReadonlySet<string>): Promise<void> {
-    const { env, notices: notifier, connectMs, open, wait } = this.#options
+    const { env, notifier, connectMs, open, wait } = this.#options
     const link = new Link({ clock: env.clock, connectMs, open })
     this.#links.add(link)
     const limits = { timeoutMs: (LOCK_WAIT_S + ANSWER_S) * 1000 }

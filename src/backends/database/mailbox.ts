@@ -93,7 +93,7 @@ export class Mailbox {
   }
 }
 
-function letterIn({ history: dataLoss }: DatabaseContext, { token, metadata }: NamedRow): Letter | undefined {
+function letterIn({ dataLoss }: DatabaseContext, { token, metadata }: NamedRow): Letter | undefined {
   const ageMs = Math.abs(dataLoss.serverClock.earliestUs() - Number(token)) / 1000
   return metadata === null || ageMs > VALID_MS ? undefined : (JSON.parse(metadata) as Letter)
 }

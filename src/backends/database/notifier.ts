@@ -21,7 +21,7 @@ export interface Reader {
   /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
   next(ms: number): Promise<Notification | undefined>
   /** Pauses after a failed read. `next` would not wait, because a lost connection wakes the readers. */
-  rest(): Promise<void>
+  backOff(): Promise<void>
   close(): void
 }
 
@@ -99,7 +99,7 @@ export class Notifier {
         newest = undefined
         return notification
       },
-      rest: () => pauseAtMost(this.#clock, BACK_OFF_MS, signal),
+      backOff: () => pauseAtMost(this.#clock, BACK_OFF_MS, signal),
       close,
     }
   }

@@ -21,11 +21,11 @@ async function inRole(role: Role, kind: ServerKind = {}, leaseMs = LEASE_MS) {
   await clock.advanceAsync(20)
   syncs.length = 0
   const ttlMs = (): number => (server.sessions.get('a')!.expiresAtUs - server.nowUs) / 1000
-  return { ...stage, a, syncs, share, leadership: leadership!, lifeMs: ttlMs }
+  return { ...stage, a, syncs, share, leadership: leadership!, ttlMs }
 }
 
 const renewalsIn = (syncs: readonly SyncRequest[]) => syncs.flatMap(({ renewal }) => renewal ?? [])
-const polling = { hasNotices: false }
+const polling = { hasNotifications: false }
 const anonymous = { hasIdentity: false }
 
 describe('in three leases', () => {
@@ -90,7 +90,7 @@ describe('a read', () => {
 
 describe('a renewal', () => {
   it('is repeated if an unanswered one has changed the expiry, so the row outlasts the leadership', async () => {
-    const { clock, within, a, leadership, lifeMs: ttlMs } = await inRole('a leader')
+    const { clock, within, a, leadership, ttlMs } = await inRole('a leader')
     await within(LEASE_MS, a.next('sync', { losesReply: true, replyMs: 150 }))
     await clock.advanceAsync(250)
     expect(leadership.remainingMs()).toBeGreaterThan(0.9 * LEASE_MS)
@@ -164,7 +164,7 @@ describe('a renewal', () => {
 
 describe('a session', () => {
   it.each([1, 2])('notices a restore of an expiry that it replaced after %i leases', async (leases) => {
-    const { clock, server, start, lead, a, lifeMs: ttlMs } = await inRole('an idle process')
+    const { clock, server, start, lead, a, ttlMs } = await inRole('an idle process')
     const b = start('b')
     await lead(b, 'other')
     const backupMs = clock.trueMs()

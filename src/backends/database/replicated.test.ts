@@ -105,7 +105,7 @@ it("a second id on a backend keeps the first one's session after a lost reply to
 describe('a router that is an hour ahead', () => {
   /** `a` leads through a router with the right time, and `b` uses the other one. */
   async function twoRouters() {
-    const stage = scene({ timeFrom: 'routers', hasNotices: false })
+    const stage = scene({ timeFrom: 'routers', hasNotifications: false })
     const [a, b] = [stage.start('a'), stage.start('b')]
     b.fate = () => ({ aheadMs: HOUR_MS })
     b.clock.stepWall(HOUR_MS)

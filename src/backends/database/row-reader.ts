@@ -30,12 +30,12 @@ export class RowReader {
   /** It closes when `signal` aborts. */
   constructor(context: DatabaseContext, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
     this.#context = context
-    this.#notifications = context.notices.reader(name, signal)
+    this.#notifications = context.notifier.reader(name, signal)
     this.#fetch = fetch
   }
 
   async read(): Promise<NamedRow> {
-    const { probes, leases, notices: notifier, history: dataLoss } = this.#context
+    const { probes, leases, notifier, dataLoss } = this.#context
     const last = this.#unchanged
     this.#unchanged = undefined
     if (!last?.lease || !notifier.arrive || this.#version !== dataLoss.version || ++this.#skips > SKIPS_MAX) {
@@ -55,8 +55,8 @@ export class RowReader {
 
   /** Waits for a notice, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed read. */
   async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notification | undefined> {
-    const { notices: notifier, timing, pollMs } = this.#context
-    if (row === undefined) await this.#notifications.rest()
+    const { notifier, timing, pollMs } = this.#context
+    if (row === undefined) await this.#notifications.backOff()
     const watchedMs = row?.watchedForMs ?? (row !== undefined && notifier.arrive ? Infinity : pollMs)
     const notification = await this.#notifications.next(
       Math.min(withinMs + MARGIN_MS, watchedMs, timing.leaseMs + MARGIN_MS),

@@ -12,7 +12,7 @@ interface Case {
   readonly nowMs?: number
   readonly serverMs?: number
   /** The life that the last answered renewal gave the session. A standby's is three leases. @default one lease */
-  readonly lifeMs?: number
+  readonly ttlMs?: number
   readonly leaseMs?: number
   readonly replacedMs?: number
   /** The life that this request asks for, if it is a renewal. */
@@ -22,7 +22,7 @@ interface Case {
 }
 
 function find(given: Case): Finding {
-  const { leaseMs = 1000, lifeMs: ttlMs = leaseMs, expiryMs = ttlMs, nowMs = 100, serverMs = nowMs } = given
+  const { leaseMs = 1000, ttlMs = leaseMs, expiryMs = ttlMs, nowMs = 100, serverMs = nowMs } = given
   const { rowId = 'mine', replacedMs, askedMs, hasUnanswered = false } = given
   // The two clocks have different origins, so that mixing them up shows.
   const us = (ms: number): number => (7_000_000 + ms) * 1000
@@ -52,11 +52,11 @@ function find(given: Case): Finding {
 }
 
 const gone = { expiryMs: null }
-const standby = { lifeMs: 3000 }
+const standby = { ttlMs: 3000 }
 const afterSilence = { hasUnanswered: true }
 const router = { view: { clockId: null } }
 
-const TABLE: readonly (readonly [Finding['verdict'], Finding['doubt'], string, Case])[] = [
+const TABLE: readonly (readonly [Finding['verdict'], Finding['sign'], string, Case])[] = [
   ['renewed', 'none', 'a renewal succeeds', { askedMs: 1000, expiryMs: 1100, view: { isRenewed: true } }],
   ['unchanged', 'none', 'a read finds the last expiry', {}],
   ['unchanged', 'none', 'an unanswered renewal has not arrived', afterSilence],
@@ -102,7 +102,7 @@ const TABLE: readonly (readonly [Finding['verdict'], Finding['doubt'], string, C
 
 describe("a process's own row", () => {
   it.for(TABLE)('is %s (doubt: %s) if %s', ([verdict, sign, , given]) => {
-    expect(find(given)).toMatchObject({ verdict, doubt: sign })
+    expect(find(given)).toMatchObject({ verdict, sign })
   })
 
   it('has the verdicts and doubts that the design note lists', () => {

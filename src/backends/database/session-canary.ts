@@ -65,7 +65,7 @@ type Verdict = keyof typeof SIGN_AFTER
 
 export interface Finding {
   readonly verdict: Verdict
-  readonly doubt: (typeof SIGN_AFTER)[Verdict]
+  readonly sign: (typeof SIGN_AFTER)[Verdict]
   /** A server without an identity may have failed over since the last renewal, which is a doubt of its own. */
   readonly isUnwatched: boolean
   readonly isAlive: boolean
@@ -108,7 +108,7 @@ export class SessionCanary {
 
   /** Sends a request that has reached the head of the queue. @throws BACKEND_UNAVAILABLE if the session has ended */
   async sync({ names, bids, forMs, isStandby = false }: CanaryRequest, call: Call): Promise<Snapshot> {
-    const { env, history: dataLoss, leases, table } = this.#context
+    const { env, dataLoss, leases, table } = this.#context
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
       const earlier = this.#unanswered
@@ -146,15 +146,10 @@ export class SessionCanary {
 
   /** Reports any doubt to the history, and returns false if the session has ended. */
   #learn(view: View, request: Pick<Expected, 'open' | 'askedMs'>): boolean {
-    const { env, history: dataLoss } = this.#context
+    const { env, dataLoss } = this.#context
     const nowMs = env.clock.monotonicMs()
     const lastSeenAtMs = this.#seenAtMs
-    const {
-      verdict,
-      doubt: sign,
-      isUnwatched,
-      isAlive,
-    } = examine(view, nowMs, {
+    const { verdict, sign, isUnwatched, isAlive } = examine(view, nowMs, {
       id: this.#session.id,
       leaseMs: this.#leaseMs,
       scope: this.#view.scope,
@@ -197,7 +192,7 @@ export function examine(view: View, nowMs: number, expected: Expected): Finding 
     : verdictOnAbsence(ageMs, nowUs, expected)
   return {
     verdict,
-    doubt: SIGN_AFTER[verdict],
+    sign: SIGN_AFTER[verdict],
     isUnwatched: view.identity === null && (unanswered !== undefined || ageMs > 2 * beatMsOf(leaseMs)),
     isAlive: isPresent && view.scope === scope && own.expiresAtUs > nowUs,
   }

@@ -68,7 +68,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #isOver = false
 
   constructor(context: DatabaseContext, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
-    const { table, queue, notices: notifier } = context
+    const { table, queue, notifier } = context
     this.id = joined.id
     this.candidateId = joined.candidateId
     this.scope = joined.view.scope
@@ -76,7 +76,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#context = context
     this.#sweeper = sweeper
     this.#closed = closed
-    this.#check = { version: context.history.version, done: Promise.resolve() }
+    this.#check = { version: context.dataLoss.version, done: Promise.resolve() }
     this.#canary = new SessionCanary(context, joined, () => {
       this.#stop()
       on.ended()
@@ -188,7 +188,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * it has led, and not at all for a job.
    */
   #headStartMs(campaign: Campaign, ledMs: number): number {
-    const { notices: notifier, pollMs } = this.#context
+    const { notifier, pollMs } = this.#context
     if (notifier.arrive) return 0
     if (this.#askedToResign.has(campaign)) return pollMs
     return campaign.claim.takesTurns === false ? 0 : Math.min(pollMs, ledMs - YIELD_MS)
@@ -229,7 +229,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notices arrive.
    */
   #scheduleBeat(fromMs = this.#context.env.clock.monotonicMs()): void {
-    const { env, notices: notifier } = this.#context
+    const { env, notifier } = this.#context
     const { beatMs } = this.#canary
     this.#beat?.cancel()
     if (this.#isOver || (beatMs === Infinity && notifier.arrive)) return
@@ -255,7 +255,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * reread.
    */
   async #checkAfterDataLoss(): Promise<void> {
-    const { version } = this.#context.history
+    const { version } = this.#context.dataLoss
     if (this.#check?.version !== version)
       this.#check = { version, done: Promise.all([...this.holding].map((campaign) => campaign.check())) }
     await this.#check.done.catch((error: unknown) => {

@@ -25,7 +25,7 @@ export interface SqlServer {
   /** Matches the messages with which the server, or a pooler or host in front of it, demands TLS. */
   readonly demandsTls: RegExp
   /** What else may have caused a refused login. */
-  readonly loginNote?: string
+  readonly loginHint?: string
   /** The privileges that a user needs besides those on the tables. */
   readonly otherRights?: string
   /** Messages that replace the database's own, by error code. */
@@ -38,7 +38,7 @@ export const codeOf = (error: unknown): string =>
 /** `schema` holds the statements that create the tables and grant access to them, which some messages show. */
 export function sqlFailure(
   error: unknown,
-  { name, codes, hints, demandsTls, loginNote: loginHint = '', otherRights = '' }: SqlServer,
+  { name, codes, hints, demandsTls, loginHint = '', otherRights = '' }: SqlServer,
   schema: readonly string[],
 ): unknown {
   if (error instanceof MandateError || !isError(error)) return error

@@ -33,7 +33,7 @@ export interface SqlRemedy {
 
 export interface SqlCall extends Call {
   /** The purpose of a request without which the process can neither lead nor observe. */
-  readonly vital?: string | undefined
+  readonly requiredFor?: string | undefined
   /** Prepares the statement if the connection can. */
   readonly prepare?: boolean
 }
@@ -58,7 +58,7 @@ export class SqlRequests {
   async ask(
     text: string,
     values: readonly unknown[],
-    { signal, vital: requiredFor, prepare = false }: SqlCall,
+    { signal, requiredFor, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
     const { link, server, remedy, suspect } = this.#options
     const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {

@@ -38,7 +38,7 @@ export class StandbyRow {
 
   /** Writes the row, unless the store is known to have it. Never rejects, because no election depends on it. */
   write(): Promise<void> {
-    const { history: dataLoss, puts } = this.#context
+    const { dataLoss, puts } = this.#context
     if (this.#version === dataLoss.version) return this.#writing
     this.#version = dataLoss.version
     return (this.#writing = puts.add(this.#row).catch(() => (this.#version = undefined)))

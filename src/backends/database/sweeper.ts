@@ -70,7 +70,7 @@ export class Sweeper {
 }
 
 /** Rows from before this time of the server's clock may be deleted. */
-function keptSinceUs({ history: dataLoss, timing }: DatabaseContext): number {
+function keptSinceUs({ dataLoss, timing }: DatabaseContext): number {
   const keptMs = KEPT_LEASES * timing.leaseMs
   return dataLoss.serverClock.earliestUs(keptMs) - keptMs * 1000
 }

@@ -34,7 +34,7 @@ export type Failure =
    * The connection failed, or no data arrived over it. `isMismatched` is set if the server at the address is not etcd, for
    * example a proxy without a route.
    */
-  | { readonly is: 'broken'; readonly reason: string; readonly isStranger?: true }
+  | { readonly is: 'broken'; readonly reason: string; readonly isNotEtcd?: true }
 
 export function failureOf(error: unknown): Failure {
   if (isMandateError(error)) return { is: 'final', error }
@@ -43,7 +43,7 @@ export function failureOf(error: unknown): Failure {
   if (!isRpcError(error)) return { is: 'broken', reason: reasonOf(error) }
   if (error.code === UNIMPLEMENTED) {
     const reason = `the server does not implement etcd's v3 API (${error.rawMessage})`
-    return { is: 'broken', reason, isStranger: true }
+    return { is: 'broken', reason, isNotEtcd: true }
   }
   return refusalOf(error.rawMessage) ?? { is: 'broken', reason: reasonOf(error) }
 }
@@ -94,7 +94,7 @@ export function unavailable(failures: ReadonlyMap<string, Failure>): MandateErro
 /** @throws PROTOCOL_ERROR if none of the `count` endpoints is an etcd server */
 export function checkAnyEtcd(failures: ReadonlyMap<string, Failure>, count: number): void {
   const notEtcd = [...failures].flatMap(([target, failure]) =>
-    failure.is === 'broken' && failure.isStranger ? [`${target}: ${failure.reason}`] : [],
+    failure.is === 'broken' && failure.isNotEtcd ? [`${target}: ${failure.reason}`] : [],
   )
   if (notEtcd.length < count) return
   const reason = `${notEtcd.join(', ')}; check the address, and use etcd 3.5.13 or newer`

@@ -210,7 +210,7 @@ export class WatchHub {
     this.#cluster.failed(endpoint, failure, drops)
     let refusal: MandateError | undefined = failure.is === 'final' ? failure.error : undefined
     // A proxy may block only the watches. After a refusal, the listener polls the keys.
-    if (failure.is === 'broken' && failure.isStranger)
+    if (failure.is === 'broken' && failure.isNotEtcd)
       refusal = unavailable(new Map([[endpoint.link.authority, failure]]))
     if (refusal === undefined || refusal.code === 'CLUSTER_MISMATCH') return
     for (const watch of this.#watches) this.#refuse(watch, refusal)

@@ -53,10 +53,10 @@ export class Announcements {
       if (signal.aborted) return
       this.#label?.add(signal)
       void this.#label?.removeFrom(predecessor, about.candidateId, signal)
-      this.#events?.tell(about, 'became leader')
+      this.#events?.emit(about, 'became leader')
       const end = (): void => {
         this.#label?.remove(signal)
-        this.#events?.tell(about, 'stopped leading')
+        this.#events?.emit(about, 'stopped leading')
       }
       signal.addEventListener('abort', end, { once: true })
     })

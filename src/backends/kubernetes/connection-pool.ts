@@ -32,8 +32,7 @@ export class ConnectionPool {
   async send(request: HttpRequest): Promise<HttpAnswer | undefined> {
     const isBusy = Object.values(this.#agent.sockets).flat().length >= OWN_CONNECTIONS_MAX
     if (this.#tls === undefined || !this.#canShare || !isBusy) return this.#sendAlone(request)
-    const connection =
-      this.#shared.find(({ hasRoom: hasCapacity }) => hasCapacity) ?? this.#openShared(this.#tls)
+    const connection = this.#shared.find(({ hasCapacity }) => hasCapacity) ?? this.#openShared(this.#tls)
     const answer = await connection.send(request)
     if (connection.capacity === 0) this.#canShare = false
     return answer

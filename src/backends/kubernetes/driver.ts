@@ -61,7 +61,7 @@ export interface KubernetesDriverOptions {
   readonly lock: LockKind
   readonly scope: string | undefined
   readonly timing: LeaseTiming
-  readonly pace: LeaseDurations
+  readonly durations: LeaseDurations
   readonly tokenBase: bigint
   /** Returns the announcement options for the connection's namespace. Undefined if nothing is announced. */
   readonly announce: ((namespace: string) => AnnouncementOptions) | undefined
@@ -107,7 +107,7 @@ export class KubernetesDriver implements StoreDriver {
   }
 
   async start(o: Cancellable): Promise<void> {
-    const { timing, pace: durations, tokenBase, announce, start } = this.#options
+    const { timing, durations, tokenBase, announce, start } = this.#options
     // This may be slow, because an application's KubeConfig may run a program or call a service for its credentials.
     const access = await settledOrAborted(
       this.#options.access({ ended: this.#ended.signal, onSlow: (problem) => this.#warn(problem) }),
@@ -162,7 +162,7 @@ export class KubernetesDriver implements StoreDriver {
     const { store, sessions, announcements } = this.#connected()
     const incarnation = this.#env.random.id()
     const durations =
-      leaseMs === undefined ? this.#options.pace : scaledDurations(this.#options.pace, leaseMs)
+      leaseMs === undefined ? this.#options.durations : scaledDurations(this.#options.durations, leaseMs)
     const session = sessions.open({ candidateId, leaseMs }, { incarnation, ...intervalsOf(durations) })
     /** The election of each Lease. */
     const elections = new Map<string, string>()

@@ -18,8 +18,8 @@ const led = (version: number, holder: string, transitions = 1, renewals = 0): Ku
 describe('the known state of a Lease', () => {
   it('does not go back if an answer arrives after a newer event', () => {
     const known = make()
-    known.answered(led(5, 'a'), known.news)
-    const countAtSend = known.news
+    known.answered(led(5, 'a'), known.updateCount)
+    const countAtSend = known.updateCount
     expect(known.pushed(led(7, 'b', 2), 'changed')).toMatchObject({ version: '7', record: { holder: 'b' } })
     expect(known.answered(led(6, 'a'), countAtSend)).toMatchObject({ version: '7', record: { holder: 'b' } })
     expect(known.answered(null, countAtSend)).toMatchObject({ version: '7' })
@@ -27,7 +27,7 @@ describe('the known state of a Lease', () => {
 
   it('does not go back if the answers to two reads arrive in the wrong order', () => {
     const known = make()
-    const countAtSend = known.news
+    const countAtSend = known.updateCount
     known.answered(led(7, 'b', 2), countAtSend)
     expect(known.answered(led(6, 'a'), countAtSend)).toMatchObject({ version: '7' })
   })
@@ -35,7 +35,7 @@ describe('the known state of a Lease', () => {
   it('goes back if a later request gets an older state, as after a restore', () => {
     const known = make()
     known.pushed(led(1000, 'a'), 'changed')
-    expect(known.answered(led(500, 'b', 2), known.news)).toMatchObject({ version: '500' })
+    expect(known.answered(led(500, 'b', 2), known.updateCount)).toMatchObject({ version: '500' })
     expect(known.pushed(led(501, 'b', 2), 'changed')).toMatchObject({ version: '501' })
   })
 
@@ -65,7 +65,7 @@ describe('the known state of a Lease', () => {
       return { ...object, metadata: { ...object.metadata, annotations: { [ANNOTATION]: annotation } } }
     }
     // Acquired with version 10, and labelled by an operator before the first renewal.
-    expect(known.answered(leads(11, null), known.news)).toMatchObject({ token: 11n })
+    expect(known.answered(leads(11, null), known.updateCount)).toMatchObject({ token: 11n })
     expect(known.pushed(leads(12, '10'), 'changed')).toMatchObject({ version: '12', token: 11n })
   })
 
@@ -92,7 +92,7 @@ describe('the known state of a Lease', () => {
       const blank = { metadata: { uid, resourceVersion: '7' }, spec: {} }
       const kept = { version: '7', token: 5n, record: { holder: 'a' } }
       expect(known.pushed(blank, 'changed')).toMatchObject(kept)
-      expect(known.answered(blank, known.news)).toMatchObject(kept)
+      expect(known.answered(blank, known.updateCount)).toMatchObject(kept)
       expect(known.object?.metadata).toEqual({ ...blank.metadata, annotations })
       expect(make().pushed(blank, 'changed')).toMatchObject({ record: { holder: '' } })
     },
@@ -100,7 +100,7 @@ describe('the known state of a Lease', () => {
 
   it('is vacant after a released Lease was deleted', () => {
     const known = make()
-    known.answered(led(5, ''), known.news)
+    known.answered(led(5, ''), known.updateCount)
     expect(known.pushed(led(6, ''), 'deleted')).toMatchObject({ record: null, version: null })
   })
 })

@@ -54,7 +54,7 @@ export class KnownLease {
    * A counter of updates. Read it before a request: if it has grown when the answer arrives, that answer may be
    * outdated.
    */
-  get news(): number {
+  get updateCount(): number {
     return this.#updateCount
   }
 

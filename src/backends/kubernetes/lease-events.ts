@@ -40,7 +40,7 @@ export class LeaseEvents {
     this.#options = options
   }
 
-  tell(about: LeaseEventAbout, what: 'became leader' | 'stopped leading'): void {
+  emit(about: LeaseEventAbout, what: 'became leader' | 'stopped leading'): void {
     if (this.#closed.signal.aborted) return
     if (this.#waiting >= WAITING_MAX)
       return this.#report(

@@ -73,7 +73,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
   async read(election: string, { signal }: Call): Promise<LeaseSeen<LeaseVersion>> {
     const lease = this.#options.leaseOf(election)
     const { known, watchers } = this.#lease(lease)
-    const countAtSend = known.news
+    const countAtSend = known.updateCount
     const object = await this.#options.requests.get(lease, signal)
     const before = known.version
     const seen = known.answered(object, countAtSend)

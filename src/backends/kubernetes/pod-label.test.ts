@@ -245,7 +245,7 @@ describe('events', () => {
     const events = new LeaseEvents({ client, env, namespace: 'jobs', format: lockFormats.lease })
     const about = { candidateId: 'a', lease: 'billing' }
     for (let count = 0; count < 102; count++)
-      events.tell(about, count % 2 === 0 ? 'became leader' : 'stopped leading')
+      events.emit(about, count % 2 === 0 ? 'became leader' : 'stopped leading')
     await clock.advanceAsync(0)
     expect(asked).toHaveLength(1)
     expect(failures).toHaveLength(2)

@@ -54,7 +54,7 @@ export class SharedConnection {
     this.#opened = this.#open(server)
   }
 
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return this.#isUsable && this.#requests < this.capacity
   }
 

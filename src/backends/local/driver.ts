@@ -54,7 +54,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
   }
   readonly env: BackendEnv
   readonly folder: Folder
-  readonly notices: Notifier
+  readonly notifier: Notifier
   readonly #liveness: ProcessLiveness
   readonly #leaseMs: number
   readonly #sessions = new Set<LocalSession>()
@@ -64,8 +64,8 @@ export class LocalDriver implements StoreDriver, LocalHost {
   constructor(path: string, env: BackendEnv, leaseMs: number) {
     this.env = env
     this.folder = new Folder(path)
-    this.notices = new Notifier(env.clock)
-    this.#liveness = new ProcessLiveness(this.folder, env.clock, () => this.notices.wake())
+    this.notifier = new Notifier(env.clock)
+    this.#liveness = new ProcessLiveness(this.folder, env.clock, () => this.notifier.wake())
     this.#leaseMs = leaseMs
   }
 
@@ -136,7 +136,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
       if (record === undefined || record.session !== holder || record.token === endedToken) return null
       return { id: record.id, token: BigInt(record.token), metadata: record.metadata }
     }
-    return followLeader(place, on, { notices: this.notices, read, againInMs: () => this.againInMs() })
+    return followLeader(place, on, { notifier: this.notifier, read, againInMs: () => this.againInMs() })
   }
 
   async close(): Promise<void> {
@@ -210,7 +210,7 @@ export class LocalDriver implements StoreDriver, LocalHost {
    * reports.
    */
   #changed(place: string | undefined): boolean {
-    this.notices.wake(place)
+    this.notifier.wake(place)
     try {
       for (const session of this.#sessions) session.check(place)
       return true

@@ -11,7 +11,7 @@ export interface LocalHost {
   readonly env: BackendEnv
   readonly folder: Folder
   /** Wakes the readers of a place when it changes. */
-  readonly notices: Notifier
+  readonly notifier: Notifier
   /** Resolves with the session that holds the place. Frees the place of a dead session first. */
   holderOf(place: string): Promise<string | undefined>
   /** How long to wait before reading again if no notification arrives, in ms. */
@@ -50,7 +50,7 @@ export class LocalSession implements SessionDriver {
   }
 
   async acquire(claim: Claim): Promise<bigint> {
-    const { folder, notices: notifier, env } = this.#host
+    const { folder, notifier, env } = this.#host
     const { id: session, candidateId: id } = this.#open
     const place = placeOf('elections', claim.election)
     const reader = notifier.reader(place, claim.signal)

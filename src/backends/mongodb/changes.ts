@@ -36,7 +36,7 @@ export class Changes {
 
   /** Closes a stream that is no longer needed. Opens one that is, unless it was refused recently. */
   adjust(): void {
-    const { env, notices: notifier } = this.#options
+    const { env, notifier } = this.#options
     const nowMs = env.clock.monotonicMs()
     if (!notifier.areAwaited) {
       if (notifier.arrive && nowMs - this.#awaitedAtMs > LINGER_MS)
@@ -68,7 +68,7 @@ export class Changes {
       for await (const change of stream) {
         const row = 'fullDocument' in change ? change.fullDocument : undefined
         if (row && !isStandby(row._id) && !isPermanent(row._id))
-          this.#options.notices.received(notificationOf(row))
+          this.#options.notifier.received(notificationOf(row))
       }
     } catch {
       // The client resumes a stream if it can. An outage is reported by the requests that it fails.
@@ -78,7 +78,7 @@ export class Changes {
   }
 
   #setArriving(arrive: boolean): void {
-    const { notices: notifier } = this.#options
+    const { notifier } = this.#options
     if (this.#isClosed || notifier.arrive === arrive) return
     notifier.arrive = arrive
     notifier.wake()

@@ -75,7 +75,7 @@ export class Commands {
   constructor(database: MongodbDatabase, watched: string, o: TableEnv) {
     this.#options = o
     this.#watched = watched
-    o.notices.onAwaited = () => this.#adjustChanges()
+    o.notifier.onAwaited = () => this.#adjustChanges()
     this.#timeoutMs = Math.round(Math.min(Math.max(TIMEOUT_MIN_MS, o.connectMs), TIMEOUT_MAX_MS))
     this.#link = new Link({ ...o, clock: o.env.clock, open: (call) => this.#open(database, call) })
   }

@@ -16,7 +16,7 @@ export const MYSQL: SqlServer = {
   conflict: /^ER_(LOCK_DEADLOCK|CHECKREAD)$/,
   demandsTls: /--require_secure_transport=ON/,
   // The server answers an account with REQUIRE SSL exactly as it answers a wrong password.
-  loginNote:
+  loginHint:
     ". If they are right, the server may demand TLS: add 'sslmode=verify-full' to a URL that has no sslmode",
   hints: {
     ER_LOCK_WAIT_TIMEOUT:

@@ -25,7 +25,9 @@ export class MysqlSetup {
   }
 
   async find(o: Call): Promise<boolean> {
-    const rows = await this.#sql.unlessMissing(this.#sql.ask(this.#schema.find, [], { ...o, vital: 'find' }))
+    const rows = await this.#sql.unlessMissing(
+      this.#sql.ask(this.#schema.find, [], { ...o, requiredFor: 'find' }),
+    )
     this.#hasTables = rows !== undefined
     if (rows === undefined || rows.length === 0) return false
     await this.inspect(o)

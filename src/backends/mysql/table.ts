@@ -212,7 +212,7 @@ export class MysqlTable implements ElectionTable {
     const all: readonly Step[] = isWrite && steps.at(-1)?.[0] !== 'read' ? [...steps, ['isWritable']] : steps
     const text = all.map(([name, ...values]) => withValues(this.#statement(name), values)).join(THEN)
     const purpose = steps.map(([name]) => name).join()
-    const call = ['join', 'read', 'renew,read'].includes(purpose) ? { ...o, vital: purpose } : o
+    const call = ['join', 'read', 'renew,read'].includes(purpose) ? { ...o, requiredFor: purpose } : o
     const rows = (await this.#sql.unlessMissing(this.#sql.ask(text, [], call))) ?? []
     if (rows[0]?.['count'] !== 0 || rows.at(-1)?.['is_writable'] !== '0') return rows
     this.#options.suspect()

@@ -11,7 +11,7 @@ it('keeps sending statements while the listening connection of postgres.js hangs
     { unsafe: () => Promise.resolve([{ answer: 1 }]), listen: () => answers.shift()! },
     1000,
   )
-  const on = { notice: () => undefined, lost: () => undefined }
+  const on = { onNotification: () => undefined, lost: () => undefined }
   await source.connect('mandate', on)
   const again = await source.connect('mandate', on)
   expect(await again.query('SELECT 1 AS answer')).toEqual([{ answer: 1 }])
@@ -34,7 +34,7 @@ it('gives a client of pg one statement at a time, and no empty list of values', 
     return { rows: [] }
   }
   const source = sourceOf({ query, on: () => undefined, off: () => undefined }, 1000)
-  const open = await source.connect('mandate', { notice: () => undefined, lost: () => undefined })
+  const open = await source.connect('mandate', { onNotification: () => undefined, lost: () => undefined })
   await Promise.allSettled([open.query('fails'), open.query('second', [1]), open.query('third')])
   expect(calls.slice(1)).toEqual([
     ['fails', undefined, 0],

@@ -57,7 +57,7 @@ interface Opening {
 }
 
 export interface ConnectionEvents extends Opening {
-  notice(payload: string): void
+  onNotification(payload: string): void
   /** The connection has ended, and no more notices arrive. May be called twice. */
   lost(): void
 }
@@ -72,7 +72,7 @@ export interface ConnectionSource {
   /** Listens to the channel. */
   connect(channel: string, on: ConnectionEvents): Promise<ListeningConnection>
   /** Opens another connection, which does not listen. Absent if there is only one. */
-  connectAside?(o: Opening): Promise<SqlConnection>
+  connectSecond?(o: Opening): Promise<SqlConnection>
   /** True if all statements of a connection reach the same server session, so that locks persist. */
   readonly hasSessions: boolean
   /** True if each connection takes up a slot in the application's pool. */
@@ -118,7 +118,7 @@ function fromClients(open: (signal: AbortSignal | undefined) => Promise<OpenClie
   return {
     hasSessions: true,
     connect: async (channel, on) => listenBy(await openUntil(on), channel, on),
-    connectAside: async (o) => connectionOf(await openUntil(o)),
+    connectSecond: async (o) => connectionOf(await openUntil(o)),
   }
 }
 
@@ -245,7 +245,7 @@ async function listenBy(
 ): Promise<ListeningConnection> {
   const { client } = open
   const notification = ({ payload = '' }: { readonly payload?: string | undefined }): void =>
-    on.notice(payload)
+    on.onNotification(payload)
   const lost = (): void => on.lost()
   client.on('notification', notification)
   client.on('error', lost)
@@ -275,7 +275,7 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
     hasSessions: false,
     connect: async (channel, on) => {
       // The client listens again by itself after a loss, and may have missed notices.
-      const listening = sql.listen(channel, on.notice, () => on.notice(''))
+      const listening = sql.listen(channel, on.onNotification, () => on.onNotification(''))
       const unlisten = async (): Promise<void> => (await listening).unlisten()
       // The client listens on one connection, which we cannot replace. After a reconnect, statements do not wait for it.
       if (hasListened) {
@@ -294,6 +294,6 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
       hasListened = true
       return { query, close: unlisten }
     },
-    connectAside: () => Promise.resolve({ query, close: () => Promise.resolve() }),
+    connectSecond: () => Promise.resolve({ query, close: () => Promise.resolve() }),
   }
 }

@@ -18,7 +18,7 @@ async function reportsOf(
   const listeners: ConnectionEvents[] = []
   let payload = ''
   const link = new PostgresLink({
-    notices: notifier,
+    notifier,
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -29,16 +29,16 @@ async function reportsOf(
       connect: (_channel, on) => {
         listeners.push(on)
         const query = () => {
-          if (when === 'with answers') listeners.at(-1)?.notice(payload)
+          if (when === 'with answers') listeners.at(-1)?.onNotification(payload)
           return Promise.resolve([])
         }
         return Promise.resolve({ query, close: () => Promise.resolve() })
       },
-      connectAside: () =>
+      connectSecond: () =>
         Promise.resolve({
           query: (text) => {
             payload = /'(probe \w+)'/.exec(text)?.[1] ?? ''
-            if (when === 'always') listeners.at(-1)?.notice(payload)
+            if (when === 'always') listeners.at(-1)?.onNotification(payload)
             return Promise.resolve([])
           },
           close: () => Promise.resolve(),
@@ -75,7 +75,7 @@ it('does not mistake a blocked event loop for a pooler', async () => {
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    notices: new Notifier(clock),
+    notifier: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -87,14 +87,14 @@ it('does not mistake a blocked event loop for a pooler', async () => {
         listener = on
         return connection
       },
-      connectAside: async () => ({ ...connection, query }),
+      connectSecond: async () => ({ ...connection, query }),
     },
   })
   const opening = link.run(new AbortController().signal, connection.query)
   await clock.advanceAsync(1)
   await clock.stallAsync(700)
   await clock.advanceAsync(1)
-  listener?.notice(payload)
+  listener?.onNotification(payload)
   await opening
   expect(link.keepsLocks).toBe(true)
 })
@@ -103,7 +103,7 @@ it('ends its probe in time for the first request, however long the lease is', as
   const clock = manualClock()
   const connection = { query: async () => [], close: async () => undefined }
   const link = new PostgresLink({
-    notices: new Notifier(clock),
+    notifier: new Notifier(clock),
     leaseMs: 60_000,
     connectMs: 30_000,
     channel: 'mandate',
@@ -112,7 +112,7 @@ it('ends its probe in time for the first request, however long the lease is', as
     source: {
       hasSessions: true,
       connect: async () => connection,
-      connectAside: () => new Promise(() => undefined),
+      connectSecond: () => new Promise(() => undefined),
     },
   })
   const startMs = clock.monotonicMs()
@@ -130,7 +130,7 @@ it.each([
   const hang = vi.fn(() => new Promise<never>(() => undefined))
   const connection = { loginPid, query: async () => [{ pid: 1 }], close: async () => undefined }
   const link = new PostgresLink({
-    notices: new Notifier(clock),
+    notifier: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -139,7 +139,7 @@ it.each([
     source: {
       hasSessions: true,
       connect: async () => connection,
-      connectAside: async () => ({ ...connection, query: hang }),
+      connectSecond: async () => ({ ...connection, query: hang }),
     },
   })
   await Promise.all([link.run(new AbortController().signal, connection.query), clock.advanceAsync(1000)])
@@ -157,11 +157,11 @@ it('probes again if two connections are lost during the probe', async () => {
     const listener = listeners.at(-1)
     // `pg` reports a lost connection twice, as 'error' and as 'end'.
     if (listeners.length <= 2) for (const _ of ['error', 'end']) listener?.lost()
-    else listener?.notice(/'(probe \w+)'/.exec(text)?.[1] ?? '')
+    else listener?.onNotification(/'(probe \w+)'/.exec(text)?.[1] ?? '')
     return [{ pid: 2 }]
   }
   const link = new PostgresLink({
-    notices: new Notifier(clock),
+    notifier: new Notifier(clock),
     leaseMs: 1000,
     connectMs: 1000,
     channel: 'mandate',
@@ -173,7 +173,7 @@ it('probes again if two connections are lost during the probe', async () => {
         listeners.push(on)
         return connection
       },
-      connectAside: async () => ({ ...connection, query }),
+      connectSecond: async () => ({ ...connection, query }),
     },
   })
   const ask = (): Promise<unknown> => link.run(new AbortController().signal, connection.query)

@@ -34,7 +34,7 @@ export class PostgresLink {
   #probe: { readonly payload: string; readonly arrived: () => void } | undefined
 
   constructor(options: PostgresLinkOptions) {
-    const { source, channel, env, notices: notifier, connectMs, lockStatement } = options
+    const { source, channel, env, notifier, connectMs, lockStatement } = options
     this.#options = options
     const onNotification = (payload: string): void => {
       if (payload === this.#probe?.payload) this.#probe.arrived()
@@ -53,7 +53,7 @@ export class PostgresLink {
           this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
       }
       const startMs = env.clock.monotonicMs()
-      const connection = await source.connect(channel, { notice: onNotification, lost, signal: o.signal })
+      const connection = await source.connect(channel, { onNotification, lost, signal: o.signal })
       this.isListenRefused = connection.isListenRefused === true
       if (this.isListenRefused) this.#isNotified = false
       this.#isNotified ??= await this.#isProbeReceived(
@@ -64,13 +64,13 @@ export class PostgresLink {
       notifier.arrive = this.#isNotified === true
       const timeoutMs = Math.ceil(connectMs)
       // An application's single Client is never abandoned, so it needs no lock timeout.
-      if (!this.keepsLocks) return source.connectAside ? withLockTimeout(connection, timeoutMs) : connection
+      if (!this.keepsLocks) return source.connectSecond ? withLockTimeout(connection, timeoutMs) : connection
       if (this.locked.size > 0)
         await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
       await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
       return connection
     }
-    this.#link = new Link({ clock: env.clock, notices: notifier, connectMs, hint: source.hint, open })
+    this.#link = new Link({ clock: env.clock, notifier, connectMs, hint: source.hint, open })
   }
 
   get current(): SqlConnection | undefined {
@@ -101,7 +101,7 @@ export class PostgresLink {
     signal: AbortSignal,
   ): Promise<boolean | undefined> {
     const { source, channel, env, connectMs } = this.#options
-    const { connectAside: connectSecond, hasSessions } = source
+    const { connectSecond, hasSessions } = source
     if (connectSecond === undefined) return false
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []

@@ -14,7 +14,7 @@ const mayCall = (signature: string): string => `has_function_privilege('${signat
 const PROBES: Readonly<Record<keyof Features, string>> = {
   identity: `pg_postmaster_start_time() IS NOT NULL AND 'pg_class'::regclass::oid IS NOT NULL`,
   timeline: `${TIMELINE} IS NOT NULL`,
-  notices: mayCall('pg_notify(text, text)'),
+  notifies: mayCall('pg_notify(text, text)'),
   locks: `pg_try_advisory_xact_lock_shared(hashtext('mandate')) IS NOT NULL AND has_table_privilege('pg_locks', 'SELECT')
     AND ${mayCall('pg_advisory_lock(int, int)')} AND ${mayCall('pg_advisory_xact_lock(bigint)')}`,
 }
@@ -49,13 +49,15 @@ export class PostgresSetup {
     return (this.#features = {
       identity: hasAll || (await holds(PROBES.identity)),
       timeline: hasAll || (await holds(PROBES.timeline)),
-      notices: hasAll || (await holds(PROBES.notices)),
+      notifies: hasAll || (await holds(PROBES.notifies)),
       locks: hasAll || (await holds(PROBES.locks)),
     })
   }
 
   async find(o: Call): Promise<boolean> {
-    const rows = await this.#sql.unlessMissing(this.#sql.ask(this.#schema.find, [], { ...o, vital: 'find' }))
+    const rows = await this.#sql.unlessMissing(
+      this.#sql.ask(this.#schema.find, [], { ...o, requiredFor: 'find' }),
+    )
     this.#hasTables = rows !== undefined
     if (rows === undefined) return false
     this.login = rows[0]?.['login'] as string | undefined

@@ -12,7 +12,7 @@ export interface Features {
   readonly identity: boolean
   /** Without it, the identity is the start time, so that every restart costs new leaders a lease. */
   readonly timeline: boolean
-  readonly notices: boolean
+  readonly notifies: boolean
   readonly locks: boolean
 }
 
@@ -38,7 +38,7 @@ export function statementsFor(prefix: string, features: Features) {
   const { store, session, election } = tablesOf(prefix)
   /** In the format that `Notices.received` reads. */
   const notify = (token: string, by: string, name: string): string =>
-    features.notices
+    features.notifies
       ? `pg_notify('${channelOf(prefix)}', concat(${token}, ' ', ${by}, ' ', ${name}))`
       : 'NULL'
   const server = features.timeline ? TIMELINE : microsOf('pg_postmaster_start_time()')

@@ -58,7 +58,7 @@ export class PostgresTable implements ElectionTable {
     this.#statements = statementsFor(prefix, {
       identity: false,
       timeline: false,
-      notices: false,
+      notifies: false,
       locks: false,
     })
     const wait = async (
@@ -72,15 +72,15 @@ export class PostgresTable implements ElectionTable {
       const [row] = await query(succession(prefix, session, graceMs))
       return (row?.['answer'] as string | null)?.match(/.+/g) ?? []
     }
-    const { connectAside: open, hasSessions, isBorrowed } = source
+    const { connectSecond: open, hasSessions, isBorrowed } = source
     if (open !== undefined && hasSessions)
       this.#lockWait = new LockWait({ ...o, open, wait, leaders: isBorrowed ? 1 : Infinity })
   }
 
   async prepare(o: Call): Promise<boolean> {
     const features = await this.#setup.features(o)
-    const notifies = features.notices && !this.#link.isListenRefused
-    this.#statements = statementsFor(this.#prefix, { ...features, notices: notifies })
+    const notifies = features.notifies && !this.#link.isListenRefused
+    this.#statements = statementsFor(this.#prefix, { ...features, notifies })
     return this.#setup.find(o)
   }
 
@@ -98,7 +98,7 @@ export class PostgresTable implements ElectionTable {
   }
 
   async join({ id, candidateId, forMs, leaseMs }: NewSession, o: Call): Promise<void> {
-    await this.#query('join', [candidateId, id, forMs, leaseMs], { ...o, vital: 'join' })
+    await this.#query('join', [candidateId, id, forMs, leaseMs], { ...o, requiredFor: 'join' })
   }
 
   async sync(request: SyncRequest, o: Call): Promise<View | undefined> {
@@ -189,7 +189,11 @@ export class PostgresTable implements ElectionTable {
     const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
     if (statement !== 'read') values.push(session?.id, fromUs, forMs)
     if (statement === 'bid') values.push(json(bids))
-    return this.#query(statement, values, { ...o, prepare, vital: purpose === 'bid' ? undefined : purpose })
+    return this.#query(statement, values, {
+      ...o,
+      prepare,
+      requiredFor: purpose === 'bid' ? undefined : purpose,
+    })
   }
 
   /** Dropped tables behave like empty ones. The next `sync` ends the session, and a new one creates them again. */

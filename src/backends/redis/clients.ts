@@ -125,7 +125,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     const client = isUrlSource(database) ? await urlFrom(database) : database
     const isIoRedis = typeof client === 'string' || 'defineCommand' in client
     const over = await (isIoRedis ? overIoRedis(client, open, attempt) : overNodeRedis(client, open, attempt))
-    const { run, runHash, command, isSubscribed, ears: subscriber, others = [], hasMoved } = over
+    const { run, runHash, command, isSubscribed, subscriber, others = [], hasMoved } = over
     ours.push(...others)
     const openedMs = performance.now()
     const refused = (error: unknown): never => {
@@ -200,7 +200,7 @@ const DISCONNECT_MS = 200
 
 interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSubscribed'> {
   /** The subscriber connection, which receives the notices. */
-  readonly ears: Client
+  readonly subscriber: Client
   /** Further connections to close. */
   readonly others?: readonly Closable[] | undefined
   /** Whether the keys have moved to another master in their cluster. */
@@ -280,7 +280,7 @@ async function overIoRedis(
   const isSubscribed = await hasSubscribed(subscriber.subscribe(channel))
   const hasMoved = (): boolean => ownerNow() !== owner
   return {
-    ears: subscriber,
+    subscriber,
     hasMoved,
     isSubscribed,
     command: (...words) => (node ?? commands).call(...words),
@@ -346,7 +346,7 @@ async function overNodeRedis(
         ? commands.sendCommand(keys[0], false, [name, script, String(keys.length), ...keys, ...args])
         : plain[name](script, { keys, arguments: args })
   return {
-    ears: subscriber,
+    subscriber,
     others,
     hasMoved,
     isSubscribed,

@@ -170,7 +170,7 @@ export class RedisTable implements ElectionTable {
   }
 
   async #open(database: RedisDatabase, o: Call & { readonly lost: () => void }): Promise<Open> {
-    const { env, notices: notifier } = this.#options
+    const { env, notifier } = this.#options
     const heard = (notification: string): void => notifier.received(notification)
     const warn = (error: Error): void => env.report({ during: 'connecting to Redis', error })
     const connection = await connect({ ...o, database, channel: this.#channel, heard, warn })

@@ -43,13 +43,13 @@ class Observation {
   }
 
   /** Reads the election, one read at a time. A change during a read triggers another. */
-  readonly look = (): void => {
+  readonly poll = (): void => {
     this.#isOutdated = true
     if (this.#isPolling) return
     this.#isPolling = true
     void this.#pollWhileOutdated().finally(() => {
       this.#isPolling = false
-      if (this.#isOutdated && !this.#isClosed) this.look()
+      if (this.#isOutdated && !this.#isClosed) this.poll()
     })
   }
 
@@ -77,7 +77,7 @@ class Observation {
   /** Polls after a refused read, which leaves no watch behind. ZooKeeper sends no event when an ACL changes. */
   #refused(cause: unknown): void {
     const { env, silenceMs } = this.#host.options
-    if (!this.#isClosed) this.#retry = env.clock.setTimer(silenceMs, this.look)
+    if (!this.#isClosed) this.#retry = env.clock.setTimer(silenceMs, this.poll)
     this.lost(cause)
   }
 
@@ -115,7 +115,7 @@ class Observation {
     if (listed !== undefined) return listed.children
     // There was no candidate yet, or the servers removed the empty container. The watch reports the next candidate.
     const made = await unlessRefused(client.exists(parent, this.#watch(client, parent)), 'NONODE')
-    if (made !== undefined) this.look()
+    if (made !== undefined) this.poll()
     return []
   }
 
@@ -129,11 +129,11 @@ class Observation {
 
   #watch(client: ZooKeeperClient, path: string): () => void {
     this.#watched.push({ client, path })
-    return this.look
+    return this.poll
   }
 
   #unwatch(): void {
-    for (const { client, path } of this.#watched) client.unwatch(path, this.look)
+    for (const { client, path } of this.#watched) client.unwatch(path, this.poll)
     this.#watched = []
   }
 }
@@ -167,7 +167,7 @@ export class ZooKeeperObservers {
     queueMicrotask(() => {
       if (!this.#observations.has(observation)) return
       if (this.client === undefined && this.#reconnect === undefined) this.#connect()
-      observation.look()
+      observation.poll()
     })
     return {
       close: () => {
@@ -195,7 +195,7 @@ export class ZooKeeperObservers {
     const client: ZooKeeperClient = this.options.connect({
       attached: ifCurrent(() => {
         this.#contactRestored()
-        for (const observation of this.#observations) observation.look()
+        for (const observation of this.#observations) observation.poll()
       }),
       detached: ifCurrent(() => this.#awaitServer()),
       ended: (end) => {

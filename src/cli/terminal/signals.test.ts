@@ -22,7 +22,7 @@ let hasCommand: boolean
 const listener: SignalListener = {
   forward: (signal) => void reported.push(`forward ${signal}`),
   stop: (signal) => void reported.push(`stop ${signal}`),
-  hurry: () => void reported.push('hurry'),
+  killNow: () => void reported.push('hurry'),
   hasCommand: () => hasCommand,
 }
 

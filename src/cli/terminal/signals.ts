@@ -11,7 +11,7 @@ export interface SignalListener {
   /** Called once, on TERM or INT, or on HUP or QUIT while no command is running. */
   stop(signal: NodeJS.Signals): void
   /** Called on a second TERM or INT while a command is running. */
-  hurry(): void
+  killNow(): void
   /** Whether a command is running or about to start. */
   hasCommand(): boolean
 }
@@ -74,7 +74,7 @@ export class SignalInbox {
       stops &&
       (signal !== this.#stoppedBy.signal || atMs - this.#stoppedBy.atMs > REPEATED_WITHIN_MS)
     ) {
-      if (listener.hasCommand()) listener.hurry()
+      if (listener.hasCommand()) listener.killNow()
       else this.#killNow.abort()
     }
   }

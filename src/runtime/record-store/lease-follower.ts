@@ -75,7 +75,7 @@ class FollowLoop<V extends VersionValue> {
     queueMicrotask(() => {
       if (!this.#observers.has(on) || this.#stopped.signal.aborted) return
       this.#listeners.add(on)
-      if (this.#state.told !== null) this.#deliver(on, this.#state.told)
+      if (this.#state.lastReported !== null) this.#deliver(on, this.#state.lastReported)
     })
     return () => {
       this.#observers.delete(on)
@@ -113,14 +113,14 @@ class FollowLoop<V extends VersionValue> {
     if (this.#isReading) this.#hinted = seen === undefined ? 'somehow' : { to: seen.version }
     else if (seen !== undefined) this.#update({ is: 'read', ...seen })
     // While the store is failing, a hint does not shorten the delay between reads.
-    else if (this.#state.told?.is !== 'unknown') void this.#poll()
+    else if (this.#state.lastReported?.is !== 'unknown') void this.#poll()
   }
 
   #update(outcome: ReadOutcome<V>): void {
     if (this.#stopped.signal.aborted) return
     const { env, settings } = this.#host
     if (outcome.is === 'read') this.#watch.seen(outcome.version)
-    const { state, tell: report, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
+    const { state, report, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
     this.#state = state
     if (report !== null) for (const on of this.#listeners) this.#deliver(on, report)
     this.#timer?.cancel()

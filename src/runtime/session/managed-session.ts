@@ -257,7 +257,7 @@ export class ManagedSession implements Session {
       failure: () => this.#renewals.failure,
       awaitProof: (candidacy) => {
         this.#unproven.add(candidacy)
-        this.#renewals.hurry()
+        this.#renewals.renewNow()
       },
       ended: (candidacy, released) => this.#forget(candidacy, released),
       pause: (tries) => pauseAtMost(env.clock, retryDelayMs(env.random, tries), this.#over.signal),

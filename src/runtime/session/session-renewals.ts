@@ -72,7 +72,7 @@ export class SessionRenewals {
   }
 
   /** Sends the next renewal immediately. */
-  hurry(): void {
+  renewNow(): void {
     this.#renewIn(0)
   }
 

@@ -20,7 +20,7 @@ export interface Words {
   readonly input: object
   readonly message: object
   readonly record: object
-  readonly news: object
+  readonly notification: object
 }
 
 type Input<W extends Words> =
@@ -40,7 +40,7 @@ export type Effect<W extends Words> =
   | Send<W>
   | { readonly type: 'persist'; readonly sequence: number; readonly record: W['record'] }
   | { readonly type: 'wake-at'; readonly at: number | null }
-  | { readonly type: 'tell'; readonly session: string; readonly news: W['news'] }
+  | { readonly type: 'tell'; readonly session: string; readonly notification: W['notification'] }
   | { readonly type: 'observed'; readonly election: string }
 
 export interface WorldPeer<W extends Words> {
@@ -53,7 +53,7 @@ export interface WorldPeer<W extends Words> {
   readonly disk: W['record'][]
   durable: number
   gated: Send<W>[]
-  readonly news: W['news'][]
+  readonly notification: W['notification'][]
   /** By election, the epoch in which it leads. */
   readonly leads: Map<string, number>
   wakeAt: number | null
@@ -89,7 +89,7 @@ export abstract class BullyWorld<W extends Words, Peer extends WorldPeer<W>> {
 
   protected abstract step(core: W['core'], input: Input<W>): readonly Effect<W>[]
   protected abstract typeOf(message: W['message']): string
-  protected abstract told(peer: Peer, news: W['news']): void
+  protected abstract told(peer: Peer, news: W['notification']): void
   protected abstract observed(peer: Peer, effect: Extract<Effect<W>, { type: 'observed' }>): void
   protected persisted(_peer: Peer, _sequence: number): void {}
 
@@ -105,7 +105,7 @@ export abstract class BullyWorld<W extends Words, Peer extends WorldPeer<W>> {
         disk: [],
         durable: 0,
         gated: [],
-        news: [],
+        notification: [],
         leads: new Map(),
         wakeAt: null,
         slowMs: 0,
@@ -229,7 +229,7 @@ export abstract class BullyWorld<W extends Words, Peer extends WorldPeer<W>> {
         })
       }
       case 'tell':
-        if (effect.session === peer.session) this.told(peer, effect.news)
+        if (effect.session === peer.session) this.told(peer, effect.notification)
         return
       case 'observed':
         return this.observed(peer, effect)

@@ -27,7 +27,7 @@ interface Words {
   readonly input: ClassicInput
   readonly message: ClassicMessage
   readonly record: ClassicRecord
-  readonly news: ClassicNotification
+  readonly notification: ClassicNotification
 }
 
 interface Peer extends WorldPeer<Words> {
@@ -100,7 +100,7 @@ export class ClassicWorld extends BullyWorld<Words, Peer> {
   }
 
   protected override told(peer: Peer, news: ClassicNotification): void {
-    peer.news.push(news)
+    peer.notification.push(news)
     if (news.type === 'opened') peer.isOpen = true
     if (news.type === 'granted' || news.type === 'risen') {
       const { election, epoch } = news

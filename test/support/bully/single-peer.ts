@@ -33,7 +33,7 @@ export class SinglePeer {
   now = 0
   bully: Bully
   readonly disk: BullyRecord[] = []
-  readonly news: SessionNotification[] = []
+  readonly notification: SessionNotification[] = []
   /** The last message of each type that was sent to a peer. */
   readonly sent = new Map<string, BullyMessage>()
   readonly #peers: number
@@ -76,7 +76,7 @@ export class SinglePeer {
       this.sent.set(`${effect.message.type} ${effect.to}`, effect.message)
       if (effect.to === 'p1') this.hear('p1', effect.message)
     }
-    if (effect.type === 'tell') this.news.push(effect.news)
+    if (effect.type === 'tell') this.notification.push(effect.notification)
     if (effect.type === 'persist') this.disk.push(effect.record)
   }
 

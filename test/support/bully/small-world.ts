@@ -32,7 +32,7 @@ interface Quorum {
   readonly input: BullyInput
   readonly message: BullyMessage
   readonly record: BullyRecord
-  readonly news: SessionNotification
+  readonly notification: SessionNotification
 }
 
 interface Peer extends WorldPeer<Quorum> {
@@ -127,7 +127,7 @@ export class SmallWorld extends BullyWorld<Quorum, Peer> {
       if (news.reply.type === 'keepalive-ack' && peer.holder !== null) acknowledged(peer.holder, news.reply)
       return
     }
-    peer.news.push(news)
+    peer.notification.push(news)
     if (news.type === 'opened')
       peer.holder ??= createHolder({ configuration: { voters: this.ids }, epoch: 1 })
     if (news.type === 'superseded') peer.leads.delete(news.election)

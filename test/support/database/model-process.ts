@@ -112,8 +112,8 @@ export class ModelProcess {
   }
 
   #connect(env: TableEnv, adapt: Adapter | undefined): ElectionTable {
-    const { notices: notifier } = env
-    const { listeners, hasNotices: hasNotifications } = this.#server
+    const { notifier } = env
+    const { listeners, hasNotifications } = this.#server
     const hear = (notification: string): void => this.#arrive(1, () => notifier.received(notification))
     this.#notifier = notifier
     notifier.arrive = hasNotifications

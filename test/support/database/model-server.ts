@@ -7,7 +7,7 @@ export interface ServerKind {
   /** @default true */
   readonly hasIdentity?: boolean
   /** @default true */
-  readonly hasNotices?: boolean
+  readonly hasNotifications?: boolean
   /**
    * For a replica set, whose writes survive a failover: where its time comes from. Its clients have a pool of
    * connections.
@@ -19,7 +19,7 @@ export interface ServerKind {
 export class ModelServer {
   readonly clock: ManualClock
   readonly hasIdentity: boolean
-  readonly hasNotices: boolean
+  readonly hasNotifications: boolean
   readonly timeFrom: ServerKind['timeFrom']
   readonly store = new Map<'scope' | 'isNew', string>()
   /** By candidate id. */
@@ -40,11 +40,11 @@ export class ModelServer {
 
   constructor(
     clock: ManualClock,
-    { hasIdentity = true, hasNotices: hasNotifications = true, timeFrom }: ServerKind = {},
+    { hasIdentity = true, hasNotifications = true, timeFrom }: ServerKind = {},
   ) {
     this.clock = clock
     this.hasIdentity = hasIdentity
-    this.hasNotices = hasNotifications
+    this.hasNotifications = hasNotifications
     this.timeFrom = timeFrom
   }
 

@@ -59,7 +59,7 @@ class Simulation {
     this.#random = seededRandom(seed)
     const timeFrom = ([undefined, undefined, undefined, 'primary', 'routers'] as const)[seed % 5]
     const hasIdentity = seed % 2 === 0 || timeFrom !== undefined
-    this.#server = new ModelServer(this.#clock, { hasIdentity, hasNotices: seed % 3 !== 0, timeFrom })
+    this.#server = new ModelServer(this.#clock, { hasIdentity, hasNotifications: seed % 3 !== 0, timeFrom })
     const count = this.#pick([1, 4, 4, 12, 12, 70])
     this.#names = Array.from(
       { length: count },

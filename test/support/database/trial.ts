@@ -7,7 +7,7 @@ import { STORIES, type Story } from './stories.ts'
 
 const SERVERS = {
   plain: {},
-  polling: { hasNotices: false },
+  polling: { hasNotifications: false },
   nameless: { hasIdentity: false },
   replicated: { timeFrom: 'primary' },
 } as const satisfies Record<string, ServerKind>

@@ -160,7 +160,7 @@ export class CommandRun {
   }
 
   /** Kills the command without waiting for the rest of its grace period. */
-  hurry(): void {
+  killNow(): void {
     this.#allow('none')
   }
 

@@ -114,7 +114,7 @@ export class Supervisor {
     inbox.attach({
       hasCommand: () => this.#leads,
       forward: (signal) => this.#commandRun?.forward(signal),
-      hurry: () => this.#commandRun?.hurry(),
+      killNow: () => this.#commandRun?.killNow(),
       stop: (signal) => {
         this.#stopSignal = signal
         this.#stop.abort()

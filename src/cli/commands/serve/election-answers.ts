@@ -168,14 +168,14 @@ export class ElectionAnswers {
   }
 
   #record(): void {
-    const { at, election: name, state, leader, candidate } = this.#view.news()
+    const { at, election: name, state, leader, candidate } = this.#view.forEvent()
     // If this candidate leads, it has only just started, because it calls `publish` at that moment.
     const heldMs = candidate?.leads === true ? 0 : null
     this.#history.update([{ name, state, leader, heldMs }], at)
   }
 
   #overview(): Overview {
-    const { at, election: name, state, leader, reason } = this.#view.news()
+    const { at, election: name, state, leader, reason } = this.#view.forEvent()
     const { cluster = null, elections = [] } = this.#options.report?.() ?? {}
     const { elections: listed, ...stored } = this.#stored.overview()
     const expectsLeader = this.#stored.expectsLeader || state === 'led'

@@ -91,13 +91,13 @@ export class ElectionView {
   /** Returns the state for a direct response, which includes a permit if this candidate leads. */
   answer(): ElectionJson {
     const { candidate } = this.#options
-    if (candidate?.permit === undefined) return this.news()
+    if (candidate?.permit === undefined) return this.forEvent()
     const permit = candidate.permit()
     return this.#json(permit?.token, permit?.validForMs ?? null)
   }
 
   /** Returns the state for an event, which carries no permit because it may be read at any later time. */
-  news(): ElectionJson {
+  forEvent(): ElectionJson {
     return this.#json(this.#options.candidate?.leads(), null)
   }
 

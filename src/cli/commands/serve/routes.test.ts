@@ -235,7 +235,7 @@ describe('the election', () => {
     slow.socket.write('GET /v1/elections/nightly%20report/events HTTP/1.1\r\nHost: localhost\r\n\r\n')
     await until(() => streams.count === 1, 'the stream')
     expect((await get('/v1/elections/nightly%20report/events')).status).toBe(503)
-    const long = { ...view.news(), reason: 'x'.repeat(100_000) }
+    const long = { ...view.forEvent(), reason: 'x'.repeat(100_000) }
     await until(() => {
       streams.send(long)
       return streams.count === 0

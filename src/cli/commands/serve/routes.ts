@@ -42,5 +42,5 @@ function leader({ command, view }: ElectionRoutesOptions): Answer {
 
 /** Returns an event for the stream. */
 export function eventOf(command: string, view: ElectionView): object {
-  return envelope(command, view.news())
+  return envelope(command, view.forEvent())
 }

@@ -38,7 +38,7 @@ export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
 
 /** An observer's substitute for the candidates' own metrics, which an election in the library does not serve. */
 function leaderMetrics(view: ElectionView): readonly MetricFamily[] {
-  const { election, leader } = view.news()
+  const { election, leader } = view.forEvent()
   return [
     gauge(
       'mandate_election_leader',

@@ -86,7 +86,7 @@ export class Service {
       log,
       stop: this.#stop.signal,
       candidate: observe ? null : this.#candidate,
-      report: () => this.#peers.look(),
+      report: () => this.#peers.poll(),
       peerProblem: () => peer?.notReadyYet(),
       metrics: () => peer?.peerMetrics() ?? [],
       changed: (state) => {

@@ -80,11 +80,11 @@ export class StoreObserver {
         leaseMs: timing.leaseMs,
         live: () => undefined,
         ready: () => this.#notReady(),
-        metrics: () => metricsOf(this.#watch.look()),
-        overview: () => overviewOf(this.#watch.look()),
+        metrics: () => metricsOf(this.#watch.poll()),
+        overview: () => overviewOf(this.#watch.poll()),
         failed: (error) => log.warn('http', readable(error)),
       })
-      this.#watch.look()
+      this.#watch.poll()
       const { url, address } = this.#server
       log.event({ event: 'campaigning', msg: `answering on ${url}, observing everything in the store` })
       const where = { url, address: showListenAddress(address) }
@@ -118,7 +118,7 @@ export class StoreObserver {
   #notReady(): string | undefined {
     if (this.#hasAnswered) return undefined
     // The store is read only on demand, and nobody scrapes a pod that is not ready.
-    this.#watch.look()
+    this.#watch.poll()
     return 'the backend has not answered yet'
   }
 }

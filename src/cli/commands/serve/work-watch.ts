@@ -75,11 +75,11 @@ export class WorkWatch {
 
   /** Reads ahead, so that the first scrape already has the jobs and the spread. */
   prepare(): void {
-    this.#named.look()
+    this.#named.poll()
   }
 
   overview(): Listed & Pick<Overview, 'isOutdated' | 'crashLoop'> {
-    const [named, listed] = [this.#named.look(), this.#listed.look()]
+    const [named, listed] = [this.#named.poll(), this.#listed.poll()]
     const isOther = ({ name }: { readonly name: string }): boolean => name !== this.#options.name
     const { elections = [], jobs = [], spreads = [] } = listed.value ?? {}
     return {
@@ -96,7 +96,7 @@ export class WorkWatch {
   /** For an observer. `isConnected` says whether it knows the state of the election. */
   metrics(isConnected: boolean): readonly MetricFamily[] {
     const { name } = this.#options
-    const { value, at } = this.#named.look()
+    const { value, at } = this.#named.poll()
     return [
       observerUp(name, isConnected && value?.readFailure === null),
       ...(this.expectsLeader ? [crashLooping(name, this.#crashLoop() !== undefined)] : []),

@@ -45,7 +45,7 @@ export class ClusterOverview {
   get overview(): Overview {
     const at = Date.now()
     const { cluster = null, elections = [] } = this.#report ?? {}
-    const work = cluster?.quorum.ok === true ? this.#work?.look() : undefined
+    const work = cluster?.quorum.ok === true ? this.#work?.poll() : undefined
     return {
       at,
       cluster,

@@ -36,7 +36,7 @@ export class PeerWatch {
   }
 
   /** Null until the peers have answered. */
-  look(): StatusReport | null {
+  poll(): StatusReport | null {
     if (this.#end === undefined) this.#watch.start(0)
     clearTimeout(this.#end)
     this.#end = setTimeout(() => this.stop(), UNWATCHED_AFTER_MS).unref()

@@ -36,7 +36,7 @@ export class StoreWatch<T> {
   }
 
   /** Returns the latest answer, and asks for a newer one if it is time. */
-  look(): Reading<T> {
+  poll(): Reading<T> {
     if (performance.now() >= this.#nextReadMs) void this.#refresh()
     return this.#reading
   }

@@ -22,7 +22,7 @@ interface MemoryOptions {
 
 export class ClusterMemory {
   /** Set while this process runs a Raft peer, whose log is usually the best source. */
-  standing: MemberStatus | undefined
+  memberStatus: MemberStatus | undefined
   readonly #options: MemoryOptions
   #known: KnownCluster | null = null
   #condition: ClusterCondition = { is: 'lost' }
@@ -40,14 +40,14 @@ export class ClusterMemory {
   get known(): KnownCluster | null {
     const remembered = this.#known
     if (remembered === null) return null
-    const logged = this.standing?.members
+    const logged = this.memberStatus?.members
     const hasDeparted = ({ storageId }: { readonly storageId: string }): boolean =>
       this.#departed.has(storageId)
     if (logged === undefined || isNewer(remembered.version, logged.version))
       return withGone(remembered, hasDeparted)
     // Evidence from an outage is dropped when the outage is over.
     const evidence =
-      this.standing?.hasLeader === true ? [] : remembered.members.filter(({ isGone }) => isGone)
+      this.memberStatus?.hasLeader === true ? [] : remembered.members.filter(({ isGone }) => isGone)
     return withGone(
       { plan: remembered.plan, ...logged },
       (member) => hasDeparted(member) || evidence.some(({ storageId }) => storageId === member.storageId),
@@ -55,8 +55,8 @@ export class ClusterMemory {
   }
 
   /** The cluster's state as of the last search. It is also `lost` if no cluster is known. */
-  get fate(): ClusterCondition {
-    return this.standing?.hasLeader === true ? { is: 'led' } : this.#condition
+  get condition(): ClusterCondition {
+    return this.memberStatus?.hasLeader === true ? { is: 'led' } : this.#condition
   }
 
   /**
@@ -94,7 +94,7 @@ export class ClusterMemory {
     this.#remember(known)
     const others = replicasIn(view).map(({ replica }) => replica)
     const isOverdue = this.#options.clock.monotonicMs() - this.#ledAt >= OVERDUE_MS
-    const logged = isOverdue ? this.standing?.members : undefined
+    const logged = isOverdue ? this.memberStatus?.members : undefined
     return (this.#condition = conditionOf(known, self === undefined ? others : [self, ...others], logged))
   }
 
@@ -109,14 +109,14 @@ export class ClusterMemory {
     this.departed(storageId)
     const { known } = this
     this.#known = known && { ...known, longestLeaseMs: Math.max(known.longestLeaseMs, leaseMs) }
-    this.standing = undefined
+    this.memberStatus = undefined
   }
 
   /**
    * Marks the missing members as gone at an operator's request. Returns false if the cluster is not waiting for any.
    */
   giveUpMissing(): boolean {
-    const { known, fate: condition } = this
+    const { known, condition } = this
     if (known === null || condition.is !== 'uncertain') return false
     this.#known = withGone(known, ({ storageId }) =>
       condition.missing.some((each) => each.storageId === storageId),

@@ -59,7 +59,7 @@ class World {
     if (replica === undefined) return { is: 'refused' }
     const proposal = from?.proposal
     if (proposal) this.#despiteFullDisk(() => replica.offered(proposal))
-    return { is: 'replica', replica: replica.shown }
+    return { is: 'replica', replica: replica.advertised }
   }
 
   /** Returns what `replica` sees at these addresses, and at those of the voters that it knows. */
@@ -89,7 +89,7 @@ class World {
 
   /** Stops a replica that announces it. */
   stop(id: string): void {
-    const stopped = this.processes.get(id)?.replica.shown.storageId ?? ''
+    const stopped = this.processes.get(id)?.replica.advertised.storageId ?? ''
     this.processes.delete(id)
     for (const { replica } of this.processes.values()) replica.memory.departed(stopped)
     this.silent.add(`${id}:1`)
@@ -126,7 +126,7 @@ describe('Replica', () => {
       world.run(600_000)
       for (const { replica } of world.processes.values()) {
         expect(replica.memory.known?.plan.id).toBe(first)
-        expect(replica.memory.fate.is).toBe('uncertain')
+        expect(replica.memory.condition.is).toBe('uncertain')
       }
     },
   )
@@ -147,7 +147,7 @@ describe('Replica', () => {
     for (const id of 'efg') world.start(id, { hasDisk: true })
     world.run(60_000)
     expect(new Set(world.clusters())).toEqual(new Set([undefined]))
-    expect(world.processes.get('g')?.replica.memory.fate.is).toBe('uncertain')
+    expect(world.processes.get('g')?.replica.memory.condition.is).toBe('uncertain')
   })
 
   it('a replica that has given up its log still knows its cluster after a restart', () => {
@@ -200,7 +200,7 @@ describe('Replica', () => {
     }
     world.full.add(full)
     world.run(30_000)
-    expect(world.processes.get('b')?.replica.shown.waits).toMatch(
+    expect(world.processes.get('b')?.replica.advertised.waits).toMatch(
       new RegExp(`^2 of 3 .* ${full} is stopping, or cannot write`),
     )
     world.start('d')
@@ -251,14 +251,14 @@ describe('Replica', () => {
     prepare(world)
     world.run(3000)
     expect(new Set(world.clusters())).toEqual(new Set([undefined]))
-    expect(world.processes.get('b')?.replica.shown.waits).toContain(reason)
+    expect(world.processes.get('b')?.replica.advertised.waits).toContain(reason)
   })
 
   it('waits for a look-up that names it', () => {
     const world = new World()
     for (const id of ['a', 'b', 'c', 'd']) world.start(id)
     world.run(3000, ['b:1', 'c:1', 'd:1'])
-    expect(world.processes.get('a')?.replica.shown.waits).toBeNull()
+    expect(world.processes.get('a')?.replica.advertised.waits).toBeNull()
     expect(world.clusters().filter((cluster) => cluster === undefined)).toHaveLength(1)
   })
 
@@ -268,8 +268,8 @@ describe('Replica', () => {
     world.silent.add('d:1')
     const named = ['a:1', 'b:1', 'c:1', 'd:1']
     world.run(3000, named)
-    expect(world.processes.get('a')?.replica.shown.waits).toContain('d:1 does not answer')
-    world.processes.get('a')?.replica.found()
+    expect(world.processes.get('a')?.replica.advertised.waits).toContain('d:1 does not answer')
+    world.processes.get('a')?.replica.bootstrap()
     world.run(3000, named)
     expect(new Set(world.clusters()).size).toBe(1)
     expect(world.clusters()[0]).toBeTypeOf('string')
@@ -284,7 +284,7 @@ describe('Replica', () => {
     world.run(500)
     const a = world.processes.get('a')?.replica
     expect(a?.proposal).not.toBeNull()
-    a?.found()
+    a?.bootstrap()
     world.run(3000)
     const [before] = world.clusters()
     for (const id of ['b', 'c']) world.processes.delete(id)
@@ -293,7 +293,7 @@ describe('Replica', () => {
     world.run(30_000, ['a:1', 'd:1', 'e:1', 'f:1'])
     expect(before).toBeTypeOf('string')
     expect(world.clusters()).toEqual([undefined, undefined, undefined])
-    expect(a?.shown.waits).toContain('f:1 does not answer')
+    expect(a?.advertised.waits).toContain('f:1 does not answer')
   })
 
   it("bootstraps the next cluster with higher tokens, after the lost one's leases have expired", () => {
@@ -329,7 +329,7 @@ describe('Replica', () => {
     const production = [...world.processes]
     world.processes.clear()
     for (const id of ['d', 'e', 'f']) world.start(id, { isManual: true })
-    world.processes.get('d')?.replica.found()
+    world.processes.get('d')?.replica.bootstrap()
     world.run(3000)
     for (const [id, process] of production) world.processes.set(id, process)
     const before = world.clusters()
@@ -424,7 +424,7 @@ class Walk {
       const ask = (): void => {
         const { replica: other } = this.nodes.get(address) as Node
         if (proposal !== null) other.offered(proposal)
-        view.set(address, { is: 'replica', replica: other.shown })
+        view.set(address, { is: 'replica', replica: other.advertised })
       }
       if (isLate) this.#late.push(ask)
       else ask()
@@ -440,7 +440,7 @@ class Walk {
     for (const { replica } of this.nodes.values()) {
       const answers = [...this.nodes].map(([address, { replica: other }]) => {
         if (replica.proposal !== null) other.offered(replica.proposal)
-        return [address, { is: 'replica', replica: other.shown }] as const
+        return [address, { is: 'replica', replica: other.advertised }] as const
       })
       replica.saw(new Map(answers), new Set(this.addresses))
       if (replica.isLeaving) replica.leave()

@@ -63,10 +63,10 @@ export class Replica {
     return this.#options.highestToken ?? 0
   }
 
-  get shown(): AdvertisedReplica {
+  get advertised(): AdvertisedReplica {
     const { id, cluster, expect, hasDisk, leaseMaxMs } = this.#options
     const { storageId, plan, isMember, voter, highestToken, longestLeaseMs } = this.#saved
-    const { known, standing: memberStatus } = this.memory
+    const { known, memberStatus } = this.memory
     return credible({
       id,
       storageId,
@@ -115,7 +115,7 @@ export class Replica {
 
   /** Another replica offers a plan. */
   offered(plan: ClusterPlan): void {
-    const { shown: advertised } = this
+    const { advertised } = this
     const { length } = plan.members
     const isNamed = plan.members.some(
       ({ id, storageId }) => id === advertised.id && storageId === advertised.storageId,
@@ -124,11 +124,11 @@ export class Replica {
       length >= foundersNeeded(advertised) &&
       length <= advertised.expect &&
       plan.cluster === advertised.cluster
-    if (advertised.plan === null && this.memory.fate.is === 'lost' && isNamed && fits) this.#accept(plan)
+    if (advertised.plan === null && this.memory.condition.is === 'lost' && isNamed && fits) this.#accept(plan)
   }
 
   /** An operator bootstraps the cluster with the replicas that answer. */
-  found(): void {
+  bootstrap(): void {
     // A later call would bootstrap another cluster, whose replicas the operator has not seen.
     this.#isForced = this.#saved.plan === null
     if (this.#isForced) this.memory.giveUpMissing()
@@ -146,7 +146,7 @@ export class Replica {
     const isForced = this.#isForced
     this.#isForced = false
     if (plan !== null && !isMember && membersIn(view, plan).length > 0) this.#begin(plan)
-    const condition = this.memory.saw(view, this.shown)
+    const condition = this.memory.saw(view, this.advertised)
     if (plan === null) {
       if (this.#cannotWrite) this.#tryDisk()
       if (condition.is === 'lost') this.#considerBootstrap(view, named, isForced)
@@ -189,12 +189,12 @@ export class Replica {
   }
 
   #hasTwin({ plan, members }: KnownCluster, view: View): boolean {
-    const other = members.find(({ id }) => id === peerIdOf(this.shown))?.storageId
+    const other = members.find(({ id }) => id === peerIdOf(this.advertised))?.storageId
     return membersIn(view, plan).some(({ replica }) => replica.storageId === other)
   }
 
   #mustLeave(plan: ClusterPlan, view: View, condition: ClusterCondition): boolean {
-    const { known, standing: memberStatus } = this.memory
+    const { known, memberStatus } = this.memory
     this.#lostSince = condition.is === 'lost' ? (this.#lostSince ?? this.#now) : undefined
     if (this.#lostSince !== undefined && this.#now - this.#lostSince >= LOST_MS) return true
     if (this.#seesNewerCluster(plan, view, memberStatus)) return true
@@ -218,7 +218,7 @@ export class Replica {
   // ---- bootstrapping --------------------------------------------------------------------------------------------
 
   #considerBootstrap(view: View, named: ReadonlySet<string>, isForced: boolean): void {
-    const decision = decide(this.shown, view, named, isForced)
+    const decision = decide(this.advertised, view, named, isForced)
     if (decision.is === 'wait') {
       this.#waits = decision.reason
       this.#enoughSince = undefined

@@ -60,9 +60,9 @@ class Process {
   /** Whether each lets the other in. The other one reads the hello first, as over TCP. */
   dials(other: Process): boolean {
     other.#starts.asked(this.#name, this.#identities.seen(other.#name))
-    const hello = other.#identities.admit(this.#name, this.#starts.shownTo(other.#name), 1e9, false)
+    const hello = other.#identities.admit(this.#name, this.#starts.advertisedTo(other.#name), 1e9, false)
     if (hello.is === 'refused') return false
-    const welcome = this.#identities.admit(other.#name, other.#starts.shownTo(this.#name), 1e9, false)
+    const welcome = this.#identities.admit(other.#name, other.#starts.advertisedTo(this.#name), 1e9, false)
     return welcome.is !== 'refused'
   }
 }
@@ -222,7 +222,7 @@ describe('a start that is too old for the list in a handshake', () => {
     const folder = new Folder()
     folder.openTimes(99)
     const starts = new AdvertisedStarts(folder.open())
-    const numbers = (peer: string) => starts.shownTo(peer).earlier.map(({ incarnation }) => incarnation)
+    const numbers = (peer: string) => starts.advertisedTo(peer).earlier.map(({ incarnation }) => incarnation)
     const newest = Array.from({ length: 32 }, (_, index) => 68 + index)
     expect(numbers('a')).toEqual(newest)
     starts.asked('a', 5)

@@ -88,7 +88,7 @@ export class InboundPeers<ToPeer> {
       seen,
       ...(discovery && { address: discovery.ownAddress() }),
       ...this.#advertisedMembership,
-      ...this.#starts.shownTo(to),
+      ...this.#starts.advertisedTo(to),
     })
   }
 
@@ -98,16 +98,16 @@ export class InboundPeers<ToPeer> {
     const { membership } = to === null ? {} : this.#advertisedMembership
     const advertised = membership && { membership: replaces ? { ...membership, replaces } : membership }
     const today = to === null && !this.areListed ? { peers: discovery?.book.gateways ?? peers } : {}
-    return welcomeOf({ peer, cluster, ...advertised, ...today, ...this.#starts.shownTo(to) })
+    return welcomeOf({ peer, cluster, ...advertised, ...today, ...this.#starts.advertisedTo(to) })
   }
 
   get #advertisedMembership(): { readonly membership?: AdvertisedMembership } {
     const { membership } = this.#options
-    return membership === undefined ? {} : { membership: membership.shown }
+    return membership === undefined ? {} : { membership: membership.advertised }
   }
 
   /** Returns why the process that answered at `address` may not act as `peer`, or undefined if it may. */
-  objection(peer: string, address: string, welcome: Welcome): Problem | undefined {
+  rejectionOf(peer: string, address: string, welcome: Welcome): Problem | undefined {
     const { cluster } = this.#options
     if (welcome.cluster !== cluster)
       return {
@@ -134,7 +134,7 @@ export class InboundPeers<ToPeer> {
       return { code: 'UNAUTHORIZED', kind, message: reason, details: { reason } }
     }
     this.#starts.asked(from, hello.seen)
-    const isNew = membership?.isNews(from, hello) === true
+    const isNew = membership?.isNew(from, hello) === true
     const wasBlank = membership?.founding === null
     if (membership?.letsReplace(from, hello, this.#known(from)) === true) {
       // The peer takes part once enough members have given this answer, and then connects again.

@@ -40,7 +40,7 @@ export interface LinkOptions {
   readonly address: string
   readonly hello: (lane: Lane) => Frame
   /** Returns why the answering process is not the expected one, or undefined if it is. */
-  readonly objection: (welcome: Welcome) => Problem | undefined
+  readonly rejectionOf: (welcome: Welcome) => Problem | undefined
   readonly connector: Connector
   readonly clock: Clock
   readonly random: Random
@@ -106,7 +106,7 @@ export class PeerLink {
       this.#unansweredSinceMs ??= this.#options.clock.monotonicMs()
       return this.#lanes.urgent.send(frame, key)
     }
-    return this.#lanes.bulk.hasRoomFor(frame.payload.length) && this.#lanes.bulk.send(frame)
+    return this.#lanes.bulk.hasCapacityFor(frame.payload.length) && this.#lanes.bulk.send(frame)
   }
 
   /** Called when the peer has connected as process `run`. Dials it now, and drops any link to an earlier process. */
@@ -186,7 +186,7 @@ export class PeerLink {
       failed: fail,
       welcomed: (first, welcome) => {
         urgent = first
-        const rejection = this.#options.objection(welcome)
+        const rejection = this.#options.rejectionOf(welcome)
         if (rejection !== undefined)
           return fail({ ...rejection, ending: rejection === RESTARTED ? 'broken' : 'rejected' })
         first.handOver(

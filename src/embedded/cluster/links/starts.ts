@@ -26,7 +26,7 @@ export class AdvertisedStarts {
   }
 
   /** Returns the identity to show to `peer`, which is null for a client, because clients check nothing. */
-  shownTo(peer: string | null): ProcessIdentity {
+  advertisedTo(peer: string | null): ProcessIdentity {
     if (peer === null) return { ...this.#identity, earlier: [] }
     const newest = this.#identity.earlier.slice(-NEWEST)
     const asked = this.#asked.get(peer)

@@ -239,7 +239,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         return peers[peer] ?? address
       },
       hello: (lane) => this.#peers.hello(peer, lane),
-      objection: (welcome) => this.#peers.objection(peer, address, welcome),
+      rejectionOf: (welcome) => this.#peers.rejectionOf(peer, address, welcome),
       events: {
         up: (welcome) => this.#openEvents?.peerUp(peer, welcome.incarnation),
         down: (reason) => this.#openEvents?.peerDown(peer, reason),

@@ -81,7 +81,7 @@ export class BlankMembership {
     }
   }
 
-  get shown(): AdvertisedMembership {
+  get advertised(): AdvertisedMembership {
     // The clock stays ahead of the tokens, because no cluster grants one each microsecond. The founder with the latest
     // clock decides.
     const micros = Math.floor(this.#options.clock.wallMs()) * MICROS
@@ -168,7 +168,7 @@ export class BlankMembership {
   /** Called when an operator declares that the missing peers will never return. */
   giveUpOthers(): void {
     this.#othersAreLost = true
-    this.found()
+    this.bootstrap()
   }
 
   #untilOver(leaseMs: number): number {
@@ -202,7 +202,7 @@ export class BlankMembership {
    * peer has accepted this one.
    */
   met(peer: PeerId, advertised: AdvertisedPeer, letsIn: boolean): string {
-    const seen = this.#seen.note(peer, advertised, () => false)
+    const seen = this.#seen.record(peer, advertised, () => false)
     const { self, storageId, peers } = this.#options
     const { founding: generation, address = '' } = seen
     if (seen.peers !== undefined || (generation !== null && !peers.includes(peer))) {
@@ -230,7 +230,7 @@ export class BlankMembership {
     )
       // One member that remembers an earlier data directory is enough, because the others may not know it.
       this.#join(generation, isNew || letIn.some(({ replaces }) => replaces === true))
-    else this.found()
+    else this.bootstrap()
     return this.problem.reason
   }
 
@@ -287,12 +287,12 @@ export class BlankMembership {
   }
 
   /** Proposes a founding if enough peers are ready, and this one has the lowest id among them. */
-  found(): void {
+  bootstrap(): void {
     const { self, storageId, clock, random, bounds } = this.#options
     if (this.#isJoining || this.#seen.hasOldVersion) return
     const now = clock.monotonicMs()
     const first = this.#first
-    const blank = [[self, { ...this.shown, storageId }] as const, ...this.#seen.blank]
+    const blank = [[self, { ...this.advertised, storageId }] as const, ...this.#seen.blank]
     const ready = blank.filter(([peer, { isReady }]) => isReady && first.includes(peer))
     const members = Object.fromEntries(ready.map(([peer, advertised]) => [peer, advertised.storageId]))
     const isEnough = ready.length >= majoritySize(first.length)

@@ -89,7 +89,7 @@ class Walk {
         },
         show: () => undefined,
         meet: (others) => void peers.push(...Object.keys(others).filter((id) => !peers.includes(id))),
-        startOver: () => void (peer.startsOver = true),
+        reinitialize: () => void (peer.startsOver = true),
         leaderships: () => ({ highestToken: 1, longestLeaseMs: LEASE_MS }),
         isConnected: (id) =>
           this.#peers.get(id)?.membership.founding?.id === membership.founding?.id &&
@@ -142,7 +142,7 @@ class Walk {
     const known = [...(this.#lists.get(to) ?? []), ...answering.voters]
     const tellsBlank = answering.membership.founding === null && dialling.membership.founding !== null
     if (!known.includes(from) && !tellsBlank) return dialling.membership.blank.refused()
-    const shownBy = ({ storageId, membership: { shown: advertised } }: Peer) => ({
+    const shownBy = ({ storageId, membership: { advertised } }: Peer) => ({
       storageId,
       membership: advertised,
     })

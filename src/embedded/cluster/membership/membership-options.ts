@@ -38,7 +38,7 @@ export interface MembershipEvents {
   /** Show the changed handshake to the other peers at once. */
   show(): void
   /** Forget everything, and begin as a peer without data. */
-  startOver(reason: string): void
+  reinitialize(reason: string): void
   /** The leaderships in the cluster of a member. */
   leaderships(): Leaderships
   isConnected(peer: PeerId): boolean

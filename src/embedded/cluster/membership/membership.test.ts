@@ -55,7 +55,7 @@ class List {
           if (options.peers !== undefined)
             peers.push(...Object.keys(others).filter((id) => !peers.includes(id)))
         },
-        startOver: (reason) => {
+        reinitialize: (reason) => {
           this.startedOver.push(self)
           this.reasons.add(reason)
         },
@@ -84,7 +84,7 @@ class List {
   }
 
   shownBy(who: string): Parameters<Membership['met']>[1] {
-    const { shown: advertised } = this.peers.get(who) as Membership
+    const { advertised } = this.peers.get(who) as Membership
     return { storageId: this.storages.get(who) as string, membership: advertised }
   }
 
@@ -102,10 +102,10 @@ describe('Membership', () => {
   it('a single peer bootstraps a cluster after a lease', () => {
     const list = new List('a')
     const a = list.start('a')
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).toBeNull()
     list.clock.advance(aLease)
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).toMatchObject({ members: { a: list.storages.get('a') } })
   })
 
@@ -114,10 +114,10 @@ describe('Membership', () => {
     const a = list.start('a', { leaseMs: 150 })
     // The longest pause of a link.
     list.clock.advance(500)
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).toBeNull()
     list.clock.advance(100)
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).not.toBeNull()
   })
 
@@ -132,7 +132,7 @@ describe('Membership', () => {
       }
       list.clock.advance(100 * aLease)
       list.meet(...first)
-      for (const id of first) list.peers.get(id)?.blank.found()
+      for (const id of first) list.peers.get(id)?.blank.bootstrap()
       expect(list.foundingsOf(...first)).toEqual(first.map(() => undefined))
       list.meet(...first, 'd')
       expect(list.foundingsOf(...first)).toEqual(first.map(() => 'f'))
@@ -199,10 +199,10 @@ describe('Membership', () => {
     const a = list.start('a')
     a.blank.foundLease(60_000)
     list.clock.advance(59_000)
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).toBeNull()
     list.clock.advance(2000)
-    a.blank.found()
+    a.blank.bootstrap()
     expect(a.founding).not.toBeNull()
   })
 
@@ -252,7 +252,7 @@ describe('Membership', () => {
     expect(bootstrapped).toBeTypeOf('string')
     for (const [id, advertised] of late)
       list.peers.get('a')?.met(id, advertised, { known: undefined, isLive: false, letsIn: false })
-    expect(list.peers.get('a')?.shown.proposal).not.toBeNull()
+    expect(list.peers.get('a')?.advertised.proposal).not.toBeNull()
     list.meet('a', 'b', 'c')
     expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([
       [bootstrapped, bootstrapped, bootstrapped],
@@ -266,7 +266,7 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     list.dial('c', 'b')
     list.dial('c', 'a')
-    const [toC, other] = ['b', 'a'].map((id) => list.peers.get(id)?.shown.proposal?.id)
+    const [toC, other] = ['b', 'a'].map((id) => list.peers.get(id)?.advertised.proposal?.id)
     expect(new Set([toC, other, undefined]).size).toBe(3)
     list.dial('a', 'b')
     expect(list.foundingsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
@@ -347,7 +347,7 @@ describe('Membership', () => {
     list.start('c')
     const how = { known: undefined, isLive: false, letsIn: false }
     expect(a.letsReplace('b', list.shownBy('b'), how)).toBe(true)
-    expect(a.met('b', { storageId: 'b 0', membership: a.shown }, how)).toBeUndefined()
+    expect(a.met('b', { storageId: 'b 0', membership: a.advertised }, how)).toBeUndefined()
     expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(true)
     expect(list.startedOver).toEqual([])
   })
@@ -421,11 +421,14 @@ describe('Membership', () => {
     const generation = { id: 'first', tokenFloor: 1, members: {} }
     const a = new List('a').start('a', { founding: generation }, { changedAt: () => ({ term: 2, index: 9 }) })
     const isBehind = (term: number, index: number, id = generation.id): boolean =>
-      a.isBehind({ ...a.shown, founding: { ...generation, id }, changedAt: { term, index } })
+      a.isBehind({ ...a.advertised, founding: { ...generation, id }, changedAt: { term, index } })
     expect([isBehind(2, 10), isBehind(3, 8)]).toEqual([true, true])
-    expect([isBehind(2, 9), isBehind(1, 20), isBehind(3, 20, 'other'), a.isBehind(a.shown)]).not.toContain(
-      true,
-    )
+    expect([
+      isBehind(2, 9),
+      isBehind(1, 20),
+      isBehind(3, 20, 'other'),
+      a.isBehind(a.advertised),
+    ]).not.toContain(true)
   })
 
   it('members of two foundings reinitialize if neither has a majority', () => {
@@ -483,7 +486,7 @@ describe('Membership', () => {
       {
         join: unexpected,
         show: unexpected,
-        startOver: unexpected,
+        reinitialize: unexpected,
         leaderships: unexpected,
         isConnected: () => true,
         replaces: (isKnown) => isKnown,
@@ -523,7 +526,7 @@ describe('Membership', () => {
         leaderships: unexpected,
         isConnected: () => false,
         replaces: () => true,
-        startOver: (reason) => startedOver.push(reason),
+        reinitialize: (reason) => startedOver.push(reason),
       },
     )
     const advertised = {

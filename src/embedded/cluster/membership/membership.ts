@@ -102,9 +102,9 @@ export class Membership {
     }
   }
 
-  get shown(): AdvertisedMembership {
+  get advertised(): AdvertisedMembership {
     const generation = this.#generation
-    if (generation === null) return this.blank.shown
+    if (generation === null) return this.blank.advertised
     const peers = this.#events.movedPeers?.()
     const leaderships = this.#events.leaderships()
     const { address } = this.#options
@@ -200,7 +200,7 @@ export class Membership {
       (peer) => peer !== self && (!this.#events.isConnected(peer) || this.#isOutdated(peer)),
     )
     if (!hasMajorityWithout(missing, configuration))
-      this.#events.startOver(`an operator has abandoned ${missing.join(' and ')}`)
+      this.#events.reinitialize(`an operator has abandoned ${missing.join(' and ')}`)
   }
 
   /**
@@ -225,12 +225,12 @@ export class Membership {
     return seen !== undefined && this.#events.isOutdated?.(peer, seen.storageId) === true
   }
 
-  isNews(peer: PeerId, advertised: AdvertisedPeer): boolean {
-    return this.#seen.isNews(peer, advertised)
+  isNew(peer: PeerId, advertised: AdvertisedPeer): boolean {
+    return this.#seen.isNew(peer, advertised)
   }
 
   #record(peer: PeerId, advertised: AdvertisedPeer): Seen {
-    const seen = this.#seen.note(peer, advertised, (reason) => this.#keepsWaiting(reason))
+    const seen = this.#seen.record(peer, advertised, (reason) => this.#keepsWaiting(reason))
     if (seen.address !== undefined) this.#events.meet?.({ [peer]: seen.address })
     return seen
   }
@@ -288,6 +288,6 @@ export class Membership {
   }
 
   #reinitialize(reason: string, isVoter = this.isVoter): void {
-    if (isVoter && !this.#seen.hasOldVersion) this.#events.startOver(reason)
+    if (isVoter && !this.#seen.hasOldVersion) this.#events.reinitialize(reason)
   }
 }

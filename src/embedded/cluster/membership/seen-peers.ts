@@ -31,7 +31,7 @@ export class SeenPeers {
   }
 
   /** `waits` says whether the other peer cannot take part because this member has no majority. */
-  note(
+  record(
     peer: PeerId,
     { storageId, membership }: AdvertisedPeer,
     waits: (advertised: AdvertisedMembership) => boolean,
@@ -79,7 +79,7 @@ export class SeenPeers {
   }
 
   /** True if the peer shows something new. */
-  isNews(peer: PeerId, { storageId, membership }: AdvertisedPeer): boolean {
+  isNew(peer: PeerId, { storageId, membership }: AdvertisedPeer): boolean {
     const seen = this.#all.get(peer)
     return (
       seen?.storageId !== storageId ||

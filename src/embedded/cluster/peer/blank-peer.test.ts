@@ -29,8 +29,8 @@ it.each([
       clock: manualClock(),
       random: seededRandom(1),
     },
-    { join: unused, show: unused, startOver: unused, leaderships: unused, isConnected: unused },
+    { join: unused, show: unused, reinitialize: unused, leaderships: unused, isConnected: unused },
   )
   answerOfBlank({ host: null, send: unused }, message, membership, undefined)
-  expect(membership.shown.longestLeaseMs).toBe(waitsFor)
+  expect(membership.advertised.longestLeaseMs).toBe(waitsFor)
 })

@@ -79,7 +79,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
       (task) => this.#soon(task),
     )
     this.#holders = localHolders({
-      turns: this.#eventQueue,
+      eventQueue: this.#eventQueue,
       host: () => this.#runtime.host,
       gateway: () => this.#engine?.gateway,
     })
@@ -98,7 +98,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
       engine: () => this.#engine,
       enqueue: (task) => this.#eventQueue.enqueue(task),
       join: (generation, replaces) => this.#join(recovered, generation, replaces),
-      startOver: (reason) => this.#reinitialize(reason),
+      reinitialize: (reason) => this.#reinitialize(reason),
       foundOwn: (cluster) => {
         const isBlank = this.#engine === null && this.#closing === null
         if (isBlank && this.#options.adoptCluster?.(cluster) === true) this.#renew(left)
@@ -122,7 +122,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
         memos: this.#memos,
         isStopped: () => this.#stopped,
         beatHolders: () => this.#holders.beat(),
-        startOver: (reason) => this.#reinitialize(reason),
+        reinitialize: (reason) => this.#reinitialize(reason),
       }),
     )
   }
@@ -149,7 +149,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     // Keep polling, because a founding may still be waiting for others, and a lone peer gets no handshake to trigger
     // it.
     timers.set('ready', CHECK_MS, () => this.#bootstrapWhenReady(true))
-    membership.blank.found()
+    membership.blank.bootstrap()
   }
 
   /** Receives the events of the links. */
@@ -296,7 +296,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   }
 
   /** Handles what local sessions have sent without waiting for a microtask, for a process that exits. */
-  finishTurn(): void {
+  flushEvents(): void {
     this.#eventQueue.finishNow()
   }
 

@@ -10,14 +10,14 @@ interface EngineHostDeps extends Pick<EngineHost<never, never>, 'memos' | 'beatH
   readonly isNew: boolean
   isStopped(): boolean
   /** Called in a turn. */
-  startOver(reason: string): void
+  reinitialize(reason: string): void
 }
 
 export function engineHost<ToPeer, FromHolder, ToHolder>(
   options: HostOptions<ToPeer, FromHolder, ToHolder>,
   runtime: PeerRuntime<ToPeer, FromHolder, ToHolder>,
   generation: ClusterGeneration,
-  { memos, beatHolders, isNew, isStopped, startOver: reinitialize }: EngineHostDeps,
+  { memos, beatHolders, isNew, isStopped, reinitialize }: EngineHostDeps,
 ): EngineHost<ToPeer, ToHolder> {
   const { self } = options
   const { recovered, membership, peerRecords, replaces, contacts, transport, timers, disk, enqueue } = runtime
@@ -56,6 +56,6 @@ export function engineHost<ToPeer, FromHolder, ToHolder>(
     },
     followPeers: (peers) => followPeers(options, runtime, peers),
     leaderless: () => membership?.leaderless(),
-    startOver: (reason) => enqueue(() => reinitialize(reason)),
+    reinitialize: (reason) => enqueue(() => reinitialize(reason)),
   }
 }

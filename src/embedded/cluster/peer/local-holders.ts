@@ -5,7 +5,7 @@ import type { HolderGateway, Link, LocalHolder, LocalLink } from './peer-engine.
 import type { EventQueue } from './event-queue.ts'
 
 export interface HoldersOptions<FromHolder, ToHolder> {
-  readonly turns: EventQueue
+  readonly eventQueue: EventQueue
   host(): SessionHost
   /** Undefined while the peer has no data. Messages to it are lost then. */
   gateway(): HolderGateway<FromHolder, ToHolder> | undefined
@@ -21,7 +21,7 @@ export interface LocalHolders<FromHolder, ToHolder> {
 }
 
 export function localHolders<FromHolder, ToHolder>({
-  turns: eventQueue,
+  eventQueue,
   host,
   gateway,
 }: HoldersOptions<FromHolder, ToHolder>): LocalHolders<FromHolder, ToHolder> {

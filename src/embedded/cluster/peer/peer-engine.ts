@@ -160,7 +160,7 @@ export interface EngineHost<ToPeer, ToHolder> {
    */
   followPeers?(peers: Readonly<Record<PeerId, string>>): void
   /** Forgets the cluster, and begins as a peer without data. To the other peers this looks like a lost disk. */
-  startOver?(reason: string): void
+  reinitialize?(reason: string): void
   /** The engine has had no leader for longer than an election takes. */
   leaderless?(): void
 }

@@ -39,7 +39,7 @@ export interface RuntimeEvents<ToPeer, FromHolder, ToHolder> {
   engine(): PeerEngine<ToPeer, FromHolder, ToHolder> | null
   enqueue(task: () => void): void
   join(generation: ClusterGeneration, replaces: boolean): void
-  startOver(reason: string): void
+  reinitialize(reason: string): void
   foundOwn(cluster: string): void
   diskFailed(error: unknown): void
 }
@@ -82,7 +82,7 @@ export function startRuntime<ToPeer, FromHolder, ToHolder>(
       {
         join: events.join,
         show: () => enqueue(() => runtime.transport.reconnect?.()),
-        startOver: (reason) => enqueue(() => events.startOver(reason)),
+        reinitialize: (reason) => enqueue(() => events.reinitialize(reason)),
         leaderships: () => engine()?.leaderships?.() ?? { highestToken: 0, longestLeaseMs: 0 },
         isConnected: (peer) => contacts.isUp(peer) && runtime.transport.problem(peer) === undefined,
         configuration: () => engine()?.members?.configuration(),

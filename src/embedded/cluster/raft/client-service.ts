@@ -49,7 +49,7 @@ interface ClientServiceDeps {
   readonly voter: VoterRunner
   readonly sender: PiggybackSender
   readonly stepTime: StepTime
-  readonly changes: Pick<MemberChanges, 'shown' | 'request'>
+  readonly changes: Pick<MemberChanges, 'advertised' | 'request'>
   memoQuorums(): MemoField['quorums']
   /** The Raft leader, if this peer knows it. */
   leader(): PeerId | null
@@ -195,11 +195,13 @@ export class ClientService implements HolderGateway<MessageOfOthers, GatewayMess
       leader: leader(),
       // During a rolling restart, this makes the operator wait until this peer is a voter again.
       quorum:
-        quorum && host.disk.problem === undefined && (isVoter || changes.shown.wanted[self] === undefined),
+        quorum &&
+        host.disk.problem === undefined &&
+        (isVoter || changes.advertised.wanted[self] === undefined),
       commitIndex: raft.commitIndex,
       appliedIndex,
       logBytesMax: this.#options.logBytesMax,
-      members: changes.shown,
+      members: changes.advertised,
       ...electionStatuses({ registry, voter: voter.voter, heldSince, endings }, election, this.#now),
     }
   }

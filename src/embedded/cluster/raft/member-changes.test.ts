@@ -115,7 +115,7 @@ it('a list does not bring back a peer that an operator has added and then remove
 
 it('shows the addresses of its list, and those of the log for the other peers', () => {
   const { changes } = leader('abc', { voters: ['a', 'b', 'd'], wanted: { a: 'old:1', b: 'b:1', d: 'd:2' } })
-  expect(changes.shown.wanted).toEqual({ a: 'a:1', b: 'b:1', d: 'd:2' })
+  expect(changes.advertised.wanted).toEqual({ a: 'a:1', b: 'b:1', d: 'd:2' })
 })
 
 it.each([

@@ -52,7 +52,7 @@ export class MemberChanges {
     this.#raft = raft
   }
 
-  get shown(): ClusterMembers {
+  get advertised(): ClusterMembers {
     const { raft } = this.#raft
     const { voters, learners, outgoing, since } = membersOf(raft)
     const isCommitted = outgoing === undefined && since.index <= raft.commitIndex
@@ -105,7 +105,7 @@ export class MemberChanges {
       return false
     }
     const isReplaced = Object.keys(add).length > 0
-    return this.shown.isCommitted && (isReplaced || !remove.some((peer) => voters.includes(peer)))
+    return this.advertised.isCommitted && (isReplaced || !remove.some((peer) => voters.includes(peer)))
   }
 
   // ---- lists of peers ---------------------------------------------------------------------------------------------
@@ -126,7 +126,7 @@ export class MemberChanges {
   }
 
   /** Reports this process's peer list to the leader, until the log has that list. */
-  tellLeader(leader: PeerId, sender: PiggybackSender, now: number): void {
+  reportToLeader(leader: PeerId, sender: PiggybackSender, now: number): void {
     this.#recordAdded()
     const peers = this.#newList
     if (peers === undefined || now - this.#reportedAt < REPORT_MS) return

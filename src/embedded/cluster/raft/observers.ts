@@ -14,7 +14,7 @@ interface Observer {
   /** `stale` means that the current state must be read before any change is sent. */
   state: 'stale' | 'following' | 'lost'
   /** Whether the observer has been told that the state is unknown, so that it is told only once. */
-  toldUnknown: boolean
+  hasReportedUnknown: boolean
 }
 
 export class Observers {
@@ -32,7 +32,7 @@ export class Observers {
   observe(link: Link, id: number, election: string): void {
     // A client repeats its request after a silence. The new observer replaces the old one.
     this.unobserve(link, id)
-    const observer: Observer = { link, id, election, state: 'stale', toldUnknown: false }
+    const observer: Observer = { link, id, election, state: 'stale', hasReportedUnknown: false }
     const ofLink = this.#observers.get(link) ?? new Map<number, Observer>()
     if (ofLink.size >= observedMax) {
       const message = `this connection already observes ${observedMax} elections; observe the others over another connection`
@@ -95,13 +95,13 @@ export class Observers {
 
   #lose(observer: Observer, reason: string): void {
     observer.state = 'lost'
-    if (observer.toldUnknown) return
-    observer.toldUnknown = true
+    if (observer.hasReportedUnknown) return
+    observer.hasReportedUnknown = true
     observer.link.send({ type: 'observed', id: observer.id, state: { is: 'unknown', reason } })
   }
 
   #send(observer: Observer): void {
-    observer.toldUnknown = false
+    observer.hasReportedUnknown = false
     observer.link.send({
       type: 'observed',
       id: observer.id,

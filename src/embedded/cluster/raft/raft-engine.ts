@@ -333,7 +333,7 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
     // An older peer ends each connection on which it receives a list or a change.
     if (this.#host.sawOldVersion?.() !== true) {
       if (arbiter !== null) this.#changes.adoptList()
-      else if (this.#leader !== null) this.#changes.tellLeader(this.#leader, this.#sender, now)
+      else if (this.#leader !== null) this.#changes.reportToLeader(this.#leader, this.#sender, now)
     }
     this.#clients.everyHeartbeat(this.#raft.reachesLeader, now)
   }

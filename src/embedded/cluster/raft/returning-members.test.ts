@@ -42,7 +42,7 @@ function peerC(members: Members = { voters: peers }, replacedBy?: string) {
         allKnowSnapshots: () => true,
         transport: { send: () => undefined, problem: () => undefined },
         ...(replacedBy !== undefined && { replacedBy }),
-        startOver: (reason) => startedOver.push(reason),
+        reinitialize: (reason) => startedOver.push(reason),
       },
     },
     0,

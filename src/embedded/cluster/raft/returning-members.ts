@@ -38,7 +38,7 @@ interface ReturningMembersDeps {
   readonly peers: Readonly<Record<PeerId, string>>
   readonly host: Pick<
     EngineHost<PeerMessage, never>,
-    'transport' | 'contacts' | 'storageId' | 'replacedBy' | 'allKnowSnapshots' | 'startOver' | 'leaderless'
+    'transport' | 'contacts' | 'storageId' | 'replacedBy' | 'allKnowSnapshots' | 'reinitialize' | 'leaderless'
   >
   readonly raft: RaftRunner
   readonly registry: Registry
@@ -59,7 +59,7 @@ export class ReturningMembers {
   ask(leader: PeerId | null, now: number): void {
     const { self, peers, host } = this.#deps
     const { replacedBy: storageId } = host
-    if (isRemoved(this.#deps.raft.raft)) return host.startOver?.(REPLACED)
+    if (isRemoved(this.#deps.raft.raft)) return host.reinitialize?.(REPLACED)
     if (leader !== null) this.#ledAt = now
     const { electionTimeoutMs } = this.#deps.raft.raft.options
     const isStuck = now - this.#ledAt >= Math.max(STUCK_MS, STUCK_ELECTIONS * electionTimeoutMs[1])
@@ -69,7 +69,7 @@ export class ReturningMembers {
     }
     // A removed peer keeps its log, because with an empty data directory it could bootstrap a second cluster.
     const { wanted = { [self]: '' } } = membersOf(this.#deps.raft.raft)
-    if (isStuck && wanted[self] !== undefined) return host.startOver?.(NOT_LET_IN)
+    if (isStuck && wanted[self] !== undefined) return host.reinitialize?.(NOT_LET_IN)
     for (const peer of leader === null ? Object.keys(peers) : [leader])
       if (peer !== self) host.transport.send(peer, { kind: 'join', storageId }, 'urgent')
   }
@@ -82,7 +82,7 @@ export class ReturningMembers {
     const { host, raft } = this.#deps
     if (!('disk' in message) || message.disk === undefined || message.disk === host.storageId) return false
     if (isJoining(raft.raft) || message.term < raft.raft.term) return false
-    host.startOver?.(REPLACED)
+    host.reinitialize?.(REPLACED)
     return true
   }
 

@@ -107,7 +107,7 @@ export class RosterMember implements MemberStatus {
 
   get isReleased(): boolean {
     const { self } = this.#options
-    const { voters, isCommitted } = this.shown
+    const { voters, isCommitted } = this.advertised
     return this.#entryOf(self)?.isStopping === true && isCommitted && !voters.includes(self)
   }
 
@@ -125,10 +125,10 @@ export class RosterMember implements MemberStatus {
     const othersMayJoin = this.#now - this.#fullAt < CAPACITY_NOTICED_MS
     const nobodyStays =
       !othersMayJoin && this.#replicas.every(({ id, isStopping }) => isStopping || this.#ended.has(id))
-    return this.isReleased || (nobodyStays && this.shown.isCommitted)
+    return this.isReleased || (nobodyStays && this.advertised.isCommitted)
   }
 
-  get shown(): ClusterMembers {
+  get advertised(): ClusterMembers {
     const { voters, learners, outgoing, since, roster } = this.#logged
     const wanted = (roster?.handover?.voters ?? voters).map(
       (id) => [id, this.#options.peers[id] ?? ''] as const,
@@ -186,7 +186,8 @@ export class RosterMember implements MemberStatus {
   }
 
   everyHeartbeat(now: number): void {
-    if (isRemoved(this.#deps.raft.raft)) return this.#deps.host.startOver?.('it was removed from the cluster')
+    if (isRemoved(this.#deps.raft.raft))
+      return this.#deps.host.reinitialize?.('it was removed from the cluster')
     if (this.hasLeader) this.#ledAt = now
     if (!hasCapacity(this.#replicas)) this.#fullAt = now
     this.#isDue = true

@@ -110,7 +110,7 @@ export class TcpConnection implements Connection {
   }
 
   /** Bulk data can be sent again later, so it waits if there is no room for it. */
-  hasRoomFor(bytes: number): boolean {
+  hasCapacityFor(bytes: number): boolean {
     return this.#queuedBytes + this.#socket.writableLength + bytes <= this.#maxQueuedBytes
   }
 

@@ -57,7 +57,7 @@ export class BullyCore extends PeerCore<BullyMessage, BullyRecord> {
     // Only the classic bully requests it.
     if (input.type === 'persisted') return []
     return step(this.#bully, input, now).map((effect) =>
-      effect.type === 'tell' ? { ...effect, news: replyOf(effect.news) } : effect,
+      effect.type === 'tell' ? { ...effect, notification: replyOf(effect.notification) } : effect,
     )
   }
 

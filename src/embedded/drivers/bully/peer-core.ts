@@ -43,7 +43,7 @@ export type ProtocolEffect<Message, Record> =
   /** Reports to the protocol that a record is on the disk. */
   | { readonly type: 'report-persisted'; readonly sequence: number }
   | { readonly type: 'wake-at'; readonly at: number | null }
-  | { readonly type: 'tell'; readonly session: SessionKey; readonly news: BullyReply }
+  | { readonly type: 'tell'; readonly session: SessionKey; readonly notification: BullyReply }
   | { readonly type: 'observed'; readonly election: string }
 
 /** A waiting candidate. */
@@ -178,7 +178,7 @@ export abstract class PeerCore<Message, Record> implements Core<
           return [effect]
         case 'tell': {
           const to = this.#sessions.get(effect.session)
-          return to === undefined ? [] : [{ type: 'reply', to, reply: effect.news }]
+          return to === undefined ? [] : [{ type: 'reply', to, reply: effect.notification }]
         }
         case 'observed': {
           const observers = [...(this.#observers.get(effect.election)?.values() ?? [])]

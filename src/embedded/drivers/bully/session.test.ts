@@ -58,7 +58,7 @@ class PlayedPeer {
   }
 
   get isOpen(): boolean {
-    return this.#driver.life.isOpen
+    return this.#driver.lifecycle.isOpen
   }
 
   /** The newest request of this type. */

@@ -26,12 +26,12 @@ export class CandidateSessions {
     const session = create()
     this.#last.set(id, asked)
     this.#live.add(session)
-    void session.life.ended.then(() => {
+    void session.lifecycle.ended.then(() => {
       this.#live.delete(session)
       if (this.#last.get(id) === asked) this.#last.delete(id)
     })
     try {
-      await session.life.opened(o)
+      await session.lifecycle.opened(o)
       return session
     } catch (error) {
       await session.close({ signal: o.signal ?? new AbortController().signal })
@@ -41,6 +41,6 @@ export class CandidateSessions {
 
   /** Ends all sessions, because the cluster no longer exists. */
   endAll(error: MandateError): void {
-    for (const session of this.#live) session.life.end(error, 'session-lost')
+    for (const session of this.#live) session.lifecycle.end(error, 'session-lost')
   }
 }

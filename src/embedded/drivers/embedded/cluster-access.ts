@@ -117,8 +117,8 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     }
   }
 
-  finishTurn(): void {
-    this.#peer?.finishTurn()
+  flushEvents(): void {
+    this.#peer?.flushEvents()
   }
 
   expectLease(leaseMs: number): void {
@@ -192,7 +192,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   #memoRequestsTo(peer: string, { newest }: MemoField): PeerStatusRequests {
     const role = newest === undefined ? 'observer' : 'candidate'
     const shared = this.#memoRequests.get(`${role} ${peer}`)
-    const requests = shared?.hasRoom === true ? shared : this.#requestsTo(peer, role)
+    const requests = shared?.hasCapacity === true ? shared : this.#requestsTo(peer, role)
     this.#memoRequests.set(`${role} ${peer}`, requests)
     return requests
   }

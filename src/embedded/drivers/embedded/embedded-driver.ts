@@ -124,7 +124,7 @@ export abstract class EmbeddedDriver<
       this.createSession({ ...own, on: watch.on, connect: this.#access.connect('candidate', leaseMs) })
     try {
       const session = await this.#sessions.open(own, create, o)
-      void session.life.ended.then(watch.stop)
+      void session.lifecycle.ended.then(watch.stop)
       session.releaseAtExit = this.#options.flush && (() => this.#closeAtExit(session))
       return session
     } catch (error) {
@@ -136,7 +136,7 @@ export abstract class EmbeddedDriver<
   /** Sends the ordinary request to close, and pushes it through the local peer and onto the sockets. */
   #closeAtExit(session: EmbeddedSession): void {
     void session.close({ signal: AbortSignal.abort() })
-    this.#access.finishTurn()
+    this.#access.flushEvents()
     this.#options.flush?.()
   }
 
@@ -151,7 +151,7 @@ export abstract class EmbeddedDriver<
     o: Cancellable,
   ): Promise<'told' | 'no-such-candidate'> {
     if (to !== null && Buffer.byteLength(to) > ID_MAX_BYTES) return 'no-such-candidate'
-    return this.question(
+    return this.request(
       {
         message: { type: 'operator-asks', id: 1, request: { election, token, to } },
         answer: (message) => (isHandoverReply(message) ? message.answer : undefined),
@@ -192,7 +192,7 @@ export abstract class EmbeddedDriver<
   }
 
   /** Asks `peer`, or any peer if it is not given. @throws CANCELLED, CLOSED */
-  protected question<Answer>(
+  protected request<Answer>(
     request: LinkRequest<Outbound<FromHolder>, Inbound<ToHolder>, Answer>,
     { signal }: Cancellable,
     role: Role = 'candidate',

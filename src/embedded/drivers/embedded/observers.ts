@@ -51,7 +51,7 @@ export class Observers {
     }
   }
 
-  tell(election: string, state: ObserverState): void {
+  emit(election: string, state: ObserverState): void {
     const observed = this.#observed.get(election)
     if (observed === undefined) return
     observed.state = state

@@ -38,7 +38,7 @@ it('questions that overlap share a link, which closes after the last answer', as
   expect([await mails, link.isClosed]).toEqual([{ type: 'status', id: 2 }, false])
   peer.message({ type: 'status', id: 1 })
   expect([await jobs, link.isClosed]).toEqual([{ type: 'status', id: 1 }, true])
-  expect([requests.hasRoom, clock.pendingTimers()]).toEqual([false, 0])
+  expect([requests.hasCapacity, clock.pendingTimers()]).toEqual([false, 0])
 })
 
 it('a link that left a question unanswered takes no new one, because it may be dead', async () => {
@@ -47,9 +47,9 @@ it('a link that left a question unanswered takes no new one, because it may be d
   peer.up()
   await clock.advanceAsync(500)
   void ask('mails')
-  expect(requests.hasRoom).toBe(true)
+  expect(requests.hasCapacity).toBe(true)
   await clock.advanceAsync(500)
-  expect([await first, requests.hasRoom]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
+  expect([await first, requests.hasCapacity]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
 })
 
 it('open questions are repeated on a new connection, and end if there is none', async () => {

@@ -59,7 +59,7 @@ export class PeerStatusRequests {
   }
 
   /** False if the next question needs a new link. */
-  get hasRoom(): boolean {
+  get hasCapacity(): boolean {
     return !this.#isSpent && this.#open.size < OPEN_MAX
   }
 

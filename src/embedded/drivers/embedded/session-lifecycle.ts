@@ -21,7 +21,7 @@ export interface EmbeddedSessionOptions<FromHolder, ToHolder> {
 
 /** A session, which may still be opening. */
 export interface EmbeddedSession extends SessionDriver {
-  readonly life: Pick<SessionLifecycle<never, never>, 'opened' | 'ended' | 'end'>
+  readonly lifecycle: Pick<SessionLifecycle<never, never>, 'opened' | 'ended' | 'end'>
 }
 
 export type SessionPhase = 'opening' | 'open' | 'closing' | 'over'

@@ -24,7 +24,7 @@ it.each([
   const late = new LateRenewals({ clock, report }, { heartbeatMs: 100, leaseMs: 1000 })
   for (let count = 0; count < 100; count++) {
     clock.advance(apartMs)
-    late.note(true)
+    late.record(true)
   }
   expect(report).toHaveBeenCalledTimes(times)
 })

@@ -45,7 +45,7 @@ export class LateRenewals {
     this.#timing = timing
   }
 
-  note(isLate: boolean): void {
+  record(isLate: boolean): void {
     if (this.#count === LATE_IN_A_ROW) return
     if (!isLate) return void (this.#count = 0)
     const now = this.#env.clock.monotonicMs()

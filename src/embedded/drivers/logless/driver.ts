@@ -107,7 +107,7 @@ export class EngineDriver<
       if (knew.size < needed) return undefined
       return [...knew.values()].includes(true) ? 'released' : 'gone'
     }
-    return this.question(
+    return this.request(
       { message: { type: 'ask', session: asker, to: null, requests: [request] }, answer },
       o,
     )

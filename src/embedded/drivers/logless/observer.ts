@@ -97,7 +97,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
     if (this.#wasUp) {
       this.#execute(this.#core.begin(election, this.#now))
       if (this.#timer === undefined) this.#beat()
-    } else if (this.#problem !== null) this.#observers.tell(election, { is: 'unknown', ...this.#problem })
+    } else if (this.#problem !== null) this.#observers.emit(election, { is: 'unknown', ...this.#problem })
   }
 
   #beat(): void {
@@ -122,7 +122,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
       this.#unknown.delete(election)
       this.#link.served?.()
     }
-    this.#observers.tell(election, state)
+    this.#observers.emit(election, state)
   }
 
   /**

@@ -22,7 +22,7 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
   readonly grantedMs: number
   /** Opening is no renewal, because one peer reports it while only a majority's answers support the session. */
   readonly openingRenews = false
-  readonly life: SessionLifecycle<RequestMessage<Request>, AnswerMessage<Reply>>
+  readonly lifecycle: SessionLifecycle<RequestMessage<Request>, AnswerMessage<Reply>>
   readonly #options: EngineSessionOptions<Request, Reply>
   readonly #protocol: SessionProtocol<Reply>
   /** The candidacies by election. */
@@ -37,11 +37,11 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
     this.grantedMs = options.leaseMs
     const protocol = engine.createSession(options, this.#protocolCallbacks())
     this.#protocol = protocol
-    this.life = new SessionLifecycle(options, {
+    this.lifecycle = new SessionLifecycle(options, {
       up: () => protocol.up(),
       down: () => protocol.down(),
       message: (message) => {
-        if (message.type !== 'answer') void this.life.received(message)
+        if (message.type !== 'answer') void this.lifecycle.received(message)
         else if (message.session === protocol.key) protocol.heard(message.from, message.replies)
       },
       askToClose: () => protocol.close(),
@@ -54,7 +54,7 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
   }
 
   close(o: { readonly signal: AbortSignal }): Promise<void> {
-    return this.life.close(o)
+    return this.lifecycle.close(o)
   }
 
   acquire(claim: Claim): Promise<bigint> {
@@ -89,7 +89,7 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
   }
 
   #protocolCallbacks(): SessionCallbacks<Request> {
-    const phase = (): SessionCallbacks<Request>['phase'] => this.life.phase
+    const phase = (): SessionCallbacks<Request>['phase'] => this.lifecycle.phase
     return {
       get phase() {
         return phase()
@@ -97,15 +97,17 @@ export class EngineSession<Request, Reply> implements EmbeddedSession {
       candidacies: this.#candidacies,
       // A session that was never open leads nothing, so a new cluster need not wait for its lease.
       post: (message) =>
-        this.life.link.send(
-          message.type === 'ask' && this.life.phase === 'opening' ? { ...message, isNew: true } : message,
+        this.lifecycle.link.send(
+          message.type === 'ask' && this.lifecycle.phase === 'opening'
+            ? { ...message, isNew: true }
+            : message,
         ),
-      changePeer: (reason) => this.life.link.change(reason),
-      opened: () => this.life.hasOpened(),
+      changePeer: (reason) => this.lifecycle.link.change(reason),
+      opened: () => this.lifecycle.hasOpened(),
       renewed: (renewal) => this.#options.on.renewed(renewal),
-      fails: (reason, error) => this.life.fail(error, reason),
-      closed: () => this.life.closed(),
-      stop: () => this.life.stop(),
+      fails: (reason, error) => this.lifecycle.fail(error, reason),
+      closed: () => this.lifecycle.closed(),
+      stop: () => this.lifecycle.stop(),
     }
   }
 }

@@ -25,7 +25,7 @@ export interface CandidaciesOptions {
   readonly clock: Clock
   readonly leaseMs: number
   readonly proposer: Proposer<Instant>
-  readonly life: Pick<SessionCallbacks<never>, 'phase' | 'candidacies'>
+  readonly callbacks: Pick<SessionCallbacks<never>, 'phase' | 'candidacies'>
   readonly execute: (effects: readonly ProposerEffect[]) => void
 }
 
@@ -57,7 +57,7 @@ export class PaxosCandidacies {
   }
 
   add({ election, exclusivity, priority, metadata }: CandidacyRequest): CandidacyProtocol {
-    const { clock, proposer, life: callbacks, execute } = this.#options
+    const { clock, proposer, callbacks, execute } = this.#options
     const instance = electionInstance(election)
     return {
       campaign: () => {
@@ -134,7 +134,7 @@ export class PaxosCandidacies {
   }
 
   received(election: string, effect: CandidacyEffect): void {
-    const candidacy = this.#options.life.candidacies.get(election)
+    const candidacy = this.#options.callbacks.candidacies.get(election)
     if (candidacy === undefined) return
     switch (effect.type) {
       case 'waiting':

@@ -83,7 +83,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     this.#candidacies = new PaxosCandidacies({
       clock,
       leaseMs,
-      life: callbacks,
+      callbacks,
       proposer: this.#proposer,
       execute: (effects) => this.#execute(effects),
     })
@@ -222,7 +222,7 @@ export class PaxosSession implements SessionProtocol<PaxosReply> {
     if (since === null) return
     this.#gatewayTimeout.answered()
     this.#renewal = { sentAt: since, grantedMs: this.#options.leaseMs }
-    this.#late.note(this.#moment().lapsed)
+    this.#late.record(this.#moment().lapsed)
     this.#callbacks.renewed(this.#renewal)
   }
 

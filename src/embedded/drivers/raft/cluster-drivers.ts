@@ -112,7 +112,7 @@ export class ClusterDrivers {
     if (this.#deps.signal.aborted) return
     const process = this.#deps.process()
     if (process?.replica.isLeaving === true) await this.#stopMember()
-    const { known, fate: condition } = this.#deps.memory()
+    const { known, condition } = this.#deps.memory()
     const isBetweenClusters = condition.is === 'lost' && process?.replica.isMember === false
     if (isBetweenClusters || this.#current?.plan.id !== known?.plan.id) await this.#endCurrent()
     if (isBetweenClusters || known === null) return
@@ -128,7 +128,7 @@ export class ClusterDrivers {
   }
 
   #bestDriver({ client, since }: ClusterDriver, { members }: KnownCluster): RaftDriver | undefined {
-    const { standing: memberStatus, fate: condition } = this.#deps.memory()
+    const { memberStatus, condition } = this.#deps.memory()
     if (this.member !== undefined && memberStatus?.members !== undefined) return this.member.driver
     const mayJoin =
       this.#deps.process() !== undefined && condition.is !== 'older-release' && hasCapacity(members)
@@ -175,7 +175,7 @@ export class ClusterDrivers {
     } catch (error) {
       // The next search starts another peer.
       await member.driver.close()
-      replica.memory.standing = undefined
+      replica.memory.memberStatus = undefined
       if (!this.#deps.signal.aborted) await process.listen()
       throw error
     }

@@ -29,7 +29,7 @@ interface WatchDeps {
   readonly env: BackendEnv
   readonly signal: AbortSignal
   readonly search: ReplicaSearch
-  readonly lives: ClusterDrivers
+  readonly drivers: ClusterDrivers
   memory(): ClusterMemory
   process(): ReplicaProcess | undefined
 }
@@ -54,14 +54,14 @@ export class ClusterWatch {
     const { env, signal, search } = this.#deps
     while (!signal.aborted) {
       const memory = this.#deps.memory()
-      if (memory.standing?.hasLeader === true) {
+      if (memory.memberStatus?.hasLeader === true) {
         this.#ledAt = this.#now
         memory.settle()
         // A learner that gets a vote should not start a search in the middle of the deploy.
         if (!this.#isVoter) this.#polledAt = this.#now
       }
       if (this.#isDue) {
-        const failure = await this.look().then(
+        const failure = await this.poll().then(
           () => search.failure,
           (error: unknown) => ({ error }),
         )
@@ -74,12 +74,12 @@ export class ClusterWatch {
   }
 
   /** Makes the next tick search, because something has changed. */
-  lookSoon(): void {
+  pollSoon(): void {
     this.#polledAt = -Infinity
   }
 
   /** Searches now, or waits for the search in progress. */
-  look(scope = this.#scope): Promise<void> {
+  poll(scope = this.#scope): Promise<void> {
     this.#polling ??= this.#pollOnce(scope).finally(() => (this.#polling = undefined))
     return this.#polling
   }
@@ -87,12 +87,12 @@ export class ClusterWatch {
   /** Why this replica is not a member of the cluster that runs, although it should be. */
   get notAdmitted(): string | undefined {
     const process = this.#deps.process()
-    const { fate: condition, standing: memberStatus } = this.#deps.memory()
+    const { condition, memberStatus } = this.#deps.memory()
     if (process === undefined || condition.is === 'older-release' || memberStatus?.members !== undefined)
       return undefined
     if (!process.replica.isMember)
       return (
-        process.replica.shown.waits ??
+        process.replica.advertised.waits ??
         (condition.is === 'led' ? undefined : 'it has not found the Raft leader yet')
       )
     return `the Raft leader has not admitted this replica yet: check that the others can connect to ${process.address}`
@@ -113,13 +113,13 @@ export class ClusterWatch {
   }
 
   get #isVoter(): boolean {
-    const { shown: advertised } = this.#deps.process()?.replica ?? {}
+    const { advertised } = this.#deps.process()?.replica ?? {}
     return advertised?.known?.voters.includes(peerIdOf(advertised)) === true
   }
 
   get #isDue(): boolean {
     const replica = this.#deps.process()?.replica
-    const { fate: condition, standing: memberStatus } = this.#deps.memory()
+    const { condition, memberStatus } = this.#deps.memory()
     const idleMs = this.#now - this.#polledAt
     if (replica?.isLeaving === true) return true
     if (memberStatus?.hasLeader === true) return idleMs >= IDLE_POLL_MS
@@ -130,35 +130,35 @@ export class ClusterWatch {
   }
 
   get #scope(): SearchRequest['scope'] {
-    if (this.#deps.memory().standing?.hasLeader === true) return 'all'
+    if (this.#deps.memory().memberStatus?.hasLeader === true) return 'all'
     // Each question costs a handshake. A replica that joins needs all answers only to learn its own address.
     const isStuck = this.#now - (this.#troubledSince ?? this.#now) >= SILENT_MS
-    const isBootstrapping = this.#deps.memory().fate.is === 'lost'
+    const isBootstrapping = this.#deps.memory().condition.is === 'lost'
     return isStuck || isBootstrapping ? 'leader' : 'voters'
   }
 
   async #pollOnce(scope: SearchRequest['scope']): Promise<void> {
-    const { search, lives: drivers, signal } = this.#deps
+    const { search, drivers, signal } = this.#deps
     const process = this.#deps.process()
     const memory = this.#deps.memory()
     const { proposal = null, isMember = false } = process?.replica ?? {}
     this.#polledAt = this.#now
-    await search.look({
+    await search.poll({
       scope,
       proposal,
       known: memory.known,
-      needsNames: memory.fate.is === 'lost' && !isMember,
+      needsNames: memory.condition.is === 'lost' && !isMember,
     })
     if (signal.aborted) return
     const { view, named } = search
     try {
       if (process === undefined) return void memory.saw(view)
       const { replica } = process
-      const { shown: advertised } = replica
+      const { advertised } = replica
       process.address =
         [process.address, ...named].find((at) => isAt(at, advertised, view)) ?? process.address
       replica.saw(view, named)
-      if (replica.isLeaving) this.lookSoon()
+      if (replica.isLeaving) this.pollSoon()
     } finally {
       await drivers.follow()
     }
@@ -169,8 +169,8 @@ export class ClusterWatch {
    * Updates the peer's addresses from the search, because a leaderless peer may be new or the others may have moved.
    */
   #recordAddresses(): void {
-    const { lives: drivers, search } = this.#deps
-    const { known, standing: memberStatus } = this.#deps.memory()
+    const { drivers, search } = this.#deps
+    const { known, memberStatus } = this.#deps.memory()
     const book = drivers.member?.book
     if (book === undefined || known === null) return
     const answering = membersIn(search.view, known.plan)
@@ -184,12 +184,12 @@ export class ClusterWatch {
 
   get #problem(): string | undefined {
     const { search, cluster } = this.#deps
-    const { fate: condition } = this.#deps.memory()
+    const { condition } = this.#deps.memory()
     if (condition.is === 'uncertain') return recoveryAdvice(condition.missing)
     if (condition.is !== 'lost') return this.notAdmitted
     // The failure of the lookup is the better explanation.
     if (search.failure !== undefined) return undefined
-    return `no cluster yet: ${this.#deps.process()?.replica.shown.waits ?? reasonIn(search.view, cluster)}`
+    return `no cluster yet: ${this.#deps.process()?.replica.advertised.waits ?? reasonIn(search.view, cluster)}`
   }
 
   #reportProblem(): void {

@@ -106,7 +106,7 @@ it('reports a token base that was added later, and applies it to the next cluste
   await driver.start()
   expect(reports).toEqual([expect.stringContaining('tokenBase=3000000000000000 applies only to a new one')])
   replica.leave()
-  expect(replica.shown.highestToken).toBe(3e15)
+  expect(replica.advertised.highestToken).toBe(3e15)
 })
 
 it('reports each cause once in an outage, although the causes alternate', async () => {

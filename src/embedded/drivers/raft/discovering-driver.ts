@@ -86,11 +86,11 @@ export class DiscoveringDriver implements BackendDriver {
       ...deps,
       report: (during, error) => this.#watch.report({ during, error }),
     })
-    this.#watch = new ClusterWatch({ ...deps, cluster, search: this.#search, lives: this.#drivers })
+    this.#watch = new ClusterWatch({ ...deps, cluster, search: this.#search, drivers: this.#drivers })
   }
 
   async start(): Promise<void> {
-    this.#process = await this.#options.startReplica?.(() => this.lookSoon())
+    this.#process = await this.#options.startReplica?.(() => this.pollSoon())
     this.#memory = this.#process?.replica.memory ?? this.#memory
     try {
       // A member votes as soon as it is back, whether or not the others can be found.
@@ -109,7 +109,7 @@ export class DiscoveringDriver implements BackendDriver {
     await this.#watching
     try {
       await this.#drivers.close()
-      if (replica && toNotify) await this.#search.sayGoodbye(toNotify, replica.shown.storageId)
+      if (replica && toNotify) await this.#search.sayGoodbye(toNotify, replica.advertised.storageId)
     } finally {
       await this.#process?.close()
     }
@@ -123,12 +123,12 @@ export class DiscoveringDriver implements BackendDriver {
     const { clock } = this.#env
     const { memory } = replica
     replica.isStopping = true
-    memory.standing?.announce()
+    memory.memberStatus?.announce()
     const limit = clock.monotonicMs() + HANDOVER_MS
-    while (memory.standing?.mayExit === false && clock.monotonicMs() < limit)
+    while (memory.memberStatus?.mayExit === false && clock.monotonicMs() < limit)
       await pause(clock, HANDOVER_POLL_MS)
-    const { shown: advertised } = replica
-    if (memory.standing?.isReleased === true) replica.wasRemoved()
+    const { advertised } = replica
+    if (memory.memberStatus?.isReleased === true) replica.wasRemoved()
     if (!replica.isMember || advertised.hasDisk) return undefined
     const { [peerIdOf(advertised)]: _, ...others } =
       this.#drivers.member?.book.addresses(memory.known?.members ?? []) ?? {}
@@ -136,8 +136,8 @@ export class DiscoveringDriver implements BackendDriver {
   }
 
   /** Searches again soon, because a voter may have left. */
-  lookSoon(): void {
-    this.#watch.lookSoon()
+  pollSoon(): void {
+    this.#watch.pollSoon()
   }
 
   /** Does nothing, because a bootstrap already waits for the longest lease that the replicas grant. */
@@ -184,7 +184,7 @@ export class DiscoveringDriver implements BackendDriver {
       on.unknown(noCluster(reason, answers.length === 0 ? commonKind(silent) : undefined))
     }
     // A CLI command asks right after it starts, so wait for the first search to find the cluster.
-    void this.#watch.look().then(emit, emit)
+    void this.#watch.poll().then(emit, emit)
     return {
       close: () => {
         isOpen = false
@@ -204,11 +204,12 @@ export class DiscoveringDriver implements BackendDriver {
   async status(request: StatusRequest): Promise<ClusterView> {
     // A client's usual search covers only its cluster's voters, and would miss a second cluster.
     const scope = this.#process === undefined ? 'all' : undefined
-    if (this.#memory.standing === undefined) await settledOrAborted(this.#watch.look(scope), request.signal)
+    if (this.#memory.memberStatus === undefined)
+      await settledOrAborted(this.#watch.poll(scope), request.signal)
     const { driver } = this.#drivers
-    if (driver === undefined || this.#memory.fate.is === 'lost') return this.#statusWithoutCluster()
+    if (driver === undefined || this.#memory.condition.is === 'lost') return this.#statusWithoutCluster()
     const view = await driver.status(request)
-    const { fate: condition } = this.#memory
+    const { condition } = this.#memory
     const { notAdmitted } = this.#watch
     const plans = plansIn(replicasIn(this.#search.view)).filter(
       ({ cluster }) => cluster === this.#options.cluster,
@@ -226,7 +227,7 @@ export class DiscoveringDriver implements BackendDriver {
     const view = viewWithoutCluster(
       this.#search.view,
       this.#options.cluster,
-      this.#process?.replica.shown.waits,
+      this.#process?.replica.advertised.waits,
     )
     const peers = [
       ...(view.answers[0]?.peers ?? []),

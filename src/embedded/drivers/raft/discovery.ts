@@ -69,7 +69,7 @@ export function discoveringDriver(
       startReplica:
         replica && ((othersChanged) => startReplica({ ...known, ...replica, othersChanged }, env)),
       createClient: (plan, peers) => {
-        const connectClient = connectTo(plan, connector, env, () => driver.lookSoon())
+        const connectClient = connectTo(plan, connector, env, () => driver.pollSoon())
         return new RaftDriver(
           optionsFor(plan, peers, settings),
           { peer: null, connectClient, flush: connector.flush },
@@ -95,7 +95,7 @@ function optionsFor(
     peers,
     firstAmong: () => founders,
     tokenBase: BigInt(plan.tokenFloor),
-    isFounded: true,
+    isBootstrapped: true,
   }
 }
 
@@ -133,8 +133,8 @@ function localMember(
   env: BackendEnv,
 ): LocalMember {
   const { replica, listener, asked } = process
-  const { storageId, hasDisk, expect } = replica.shown
-  const self = peerIdOf(replica.shown)
+  const { storageId, hasDisk, expect } = replica.advertised
+  const self = peerIdOf(replica.advertised)
   const cluster = handshakeName(plan)
   const peers = { [self]: process.address }
   const book = new AddressBook(env.clock)
@@ -154,7 +154,7 @@ function localMember(
       isStopping: replica.isStopping,
     }),
     copyMemos: (voters) => driver.copyMemos(voters),
-    attach: (memberStatus) => void (replica.memory.standing = memberStatus),
+    attach: (memberStatus) => void (replica.memory.memberStatus = memberStatus),
   }
   const peer: RaftEdges['peer'] = {
     self,

@@ -49,7 +49,7 @@ export interface RaftDriverOptions {
   /**
    * True if the cluster was bootstrapped before the peers started, so a peer without data is a member. @default false
    */
-  readonly isFounded?: boolean | undefined
+  readonly isBootstrapped?: boolean | undefined
 }
 
 export const raftCapabilities = (timing: Timing): BackendCapabilities =>
@@ -72,7 +72,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
     const { firstAmong = (peers) => peers } = options
     const firstVoters = (): readonly string[] | undefined => firstAmong(listed)
     const bootstrap =
-      options.isFounded === true
+      options.isBootstrapped === true
         ? undefined
         : {
             leaseMs: options.timing.leaseMs,
@@ -120,14 +120,14 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
         const message = { type: 'change-members', id: 1, add, remove } as const
         const answer = (reply: GatewayMessage): ErrorReply | null | undefined =>
           reply.type === 'members-answer' ? reply.error : undefined
-        return this.question({ message, answer }, cancellable, 'operator', leader)
+        return this.request({ message, answer }, cancellable, 'operator', leader)
       },
     }
     return changeMembers(change, access, o)
   }
 
   releaseSession({ session }: SessionTicket, o: Cancellable): Promise<'released' | 'gone'> {
-    return this.question(
+    return this.request(
       {
         message: { type: 'close', session },
         answer: (message) => {

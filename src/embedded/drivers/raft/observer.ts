@@ -117,7 +117,7 @@ export class RaftObserver implements ClusterObserver {
     const isUnknown = state.is === 'unknown'
     if (isUnknown && observed.isUnknown) return
     observed.isUnknown = isUnknown
-    this.#observers.tell(observed.election, state)
+    this.#observers.emit(observed.election, state)
   }
 
   /**

@@ -60,7 +60,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     const onRequest: DiscoveryHandler = ({ proposal, bootstrap, news, recover }, identity) => {
       try {
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
-        if (bootstrap) replica.found()
+        if (bootstrap) replica.bootstrap()
         if (recover === true && replica.memory.giveUpMissing()) {
           const message = `replica '${id}' leaves its cluster, because an operator has abandoned the missing voters`
           report({ during: 'mandate recover', error: new MandateError('BACKEND_UNAVAILABLE', message, {}) })
@@ -70,11 +70,11 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       } catch (error) {
         report({ during: 'bootstrapping a cluster', error })
       }
-      return replica.shown
+      return replica.advertised
     }
     const waits = (): string =>
-      replica.memory.fate.is === 'lost'
-        ? `replica '${id}' is in no cluster yet: ${replica.shown.waits ?? 'it is looking for one'}`
+      replica.memory.condition.is === 'lost'
+        ? `replica '${id}' is in no cluster yet: ${replica.advertised.waits ?? 'it is looking for one'}`
         : `replica '${id}' has no vote, because it has no data of this cluster`
     const refuse = () => ({ code: 'BACKEND_UNAVAILABLE', message: waits() }) as const
     let lastReported: string | undefined
@@ -107,7 +107,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
         const storage = logStorage({
           dataDir: folder.logOf(plan),
           cluster: name,
-          peer: peerIdOf(replica.shown),
+          peer: peerIdOf(replica.advertised),
           random,
           clock,
           report,

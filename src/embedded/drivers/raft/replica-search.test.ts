@@ -26,26 +26,26 @@ function searchWith(lookUp: LookUp, host = { delayMs: 1 }, clock = manualClock()
   /** Resolves with its duration. */
   const check = async (request = FIRST_SEARCH): Promise<number> => {
     const startMs = clock.monotonicMs()
-    const looking = search.look(request).then(() => clock.monotonicMs() - startMs)
+    const looking = search.poll(request).then(() => clock.monotonicMs() - startMs)
     for (let step = 0; step < 30; step++) {
       await setImmediate()
       clock.advance(50)
     }
     return looking
   }
-  return { search, look: check, clock }
+  return { search, poll: check, clock }
 }
 
 it('the search times out if the `discover` function never settles', async () => {
   const { search, clock } = searchWith(() => new Promise(() => undefined))
-  const looking = search.look(FIRST_SEARCH)
+  const looking = search.poll(FIRST_SEARCH)
   clock.advance(30_000)
   await expect(looking).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
 })
 
 it('only one search waits for a silent address, and a slow answer is still found', async () => {
   const host = { delayMs: 60_000 }
-  const { search, look: check } = searchWith(() => Promise.resolve(['a:1']), host)
+  const { search, poll: check } = searchWith(() => Promise.resolve(['a:1']), host)
   const outcome = () => check().then((ms) => `${search.view.get('a:1')?.is} after ${ms} ms`)
   expect([await outcome(), await outcome()]).toEqual(['silent after 1000 ms', 'silent after 50 ms'])
   host.delayMs = 300
@@ -54,7 +54,7 @@ it('only one search waits for a silent address, and a slow answer is still found
 
 it('a slow lookup does not hold up a search, and a later search uses its answer', async () => {
   const clock = manualClock()
-  const { search, look: check } = searchWith(() => pause(clock, 1400).then(() => ['new:1']), undefined, clock)
+  const { search, poll: check } = searchWith(() => pause(clock, 1400).then(() => ['new:1']), undefined, clock)
   await check({ ...FIRST_SEARCH, known, needsNames: false })
   expect([...search.view.keys()]).toEqual(['member:1'])
   await check({ ...FIRST_SEARCH, known, needsNames: false })
@@ -63,7 +63,7 @@ it('a slow lookup does not hold up a search, and a later search uses its answer'
 
 it('while `discover` fails, the old addresses are asked but do not count as named', async () => {
   let calls = 0
-  const { search, look: check } = searchWith(() =>
+  const { search, poll: check } = searchWith(() =>
     ++calls === 1 ? Promise.resolve(['old:1']) : Promise.reject(new Error('down')),
   )
   await check()

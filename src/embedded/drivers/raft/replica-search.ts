@@ -61,7 +61,7 @@ export class ReplicaSearch {
     this.#options = options
   }
 
-  async look(request: SearchRequest): Promise<void> {
+  async poll(request: SearchRequest): Promise<void> {
     const { members = [], voters = [] } = request.known ?? {}
     if (request.scope === 'voters' && members.length > 0) {
       const addresses = members.flatMap(({ id, address }) => (voters.includes(id) ? address : []))

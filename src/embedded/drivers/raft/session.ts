@@ -49,7 +49,7 @@ export class RaftSession implements EmbeddedSession {
   /** Opening is no renewal, because one peer reports it while only a majority's answers support the session. */
   readonly openingRenews = false
   readonly releaseCancels = true
-  readonly life: SessionLifecycle<HolderMessage, GatewayMessage>
+  readonly lifecycle: SessionLifecycle<HolderMessage, GatewayMessage>
   readonly #options: RaftSessionOptions
   readonly #key: SessionKey
   readonly #liveness: RaftLiveness
@@ -68,17 +68,17 @@ export class RaftSession implements EmbeddedSession {
     this.grantedMs = leaseMs
     const session = `${candidateId}~${env.random.id()}`
     this.#key = session
-    this.life = new SessionLifecycle(options, {
+    this.lifecycle = new SessionLifecycle(options, {
       up: () => this.#attach(),
       message: (message) => this.#received(message),
       beat: () => this.#liveness.heartbeatDue(),
-      askToClose: () => this.life.link.send({ type: 'close', session }),
+      askToClose: () => this.lifecycle.link.send({ type: 'close', session }),
       stop: () => {
         this.#liveness.stop()
         answerAll(this.#requests)
       },
     })
-    const { link } = this.life
+    const { link } = this.lifecycle
     this.#liveness = new RaftLiveness(
       { ...options, clock: env.clock, voters: options.voters ?? [] },
       {
@@ -86,7 +86,7 @@ export class RaftSession implements EmbeddedSession {
         reopen: (epoch) => link.send({ type: 'reopen', session, epoch }),
         renewed: (renewal) => on.renewed(renewal),
         beats: () => link.beats,
-        changeGateway: () => this.life.changeGateway(),
+        changeGateway: () => this.lifecycle.changeGateway(),
       },
     )
   }
@@ -96,7 +96,7 @@ export class RaftSession implements EmbeddedSession {
   }
 
   close(o: { readonly signal: AbortSignal }): Promise<void> {
-    return this.life.close(o)
+    return this.lifecycle.close(o)
   }
 
   // ---- claims ---------------------------------------------------------------------------------------------------
@@ -212,7 +212,7 @@ export class RaftSession implements EmbeddedSession {
 
   #attach(): void {
     const { candidateId: id, leaseMs, heartbeatMs } = this.#options
-    const { link } = this.life
+    const { link } = this.lifecycle
     this.#liveness.gatewayUp()
     const request = { session: this.#key, id, leaseMs, heartbeatMs, host: link.host }
     link.send({ type: 'open', request, reattach: this.#wasOpen })
@@ -226,7 +226,7 @@ export class RaftSession implements EmbeddedSession {
       case 'opened':
         return this.#opened(message.state, message.areFirst === true ? message.voters : [])
       case 'session-ended':
-        return this.life.end(toError(message.error))
+        return this.lifecycle.end(toError(message.error))
       case 'results':
         answerBatch(this.#requests, message.number, message.results)
         return this.#sendSoon()
@@ -241,7 +241,7 @@ export class RaftSession implements EmbeddedSession {
         return
       case 'holder-asked':
       case 'error':
-        return void this.life.received(message)
+        return void this.lifecycle.received(message)
       case 'waiting':
       case 'observed':
       case 'status':
@@ -257,17 +257,17 @@ export class RaftSession implements EmbeddedSession {
    * Called when the session has opened, or attached to another gateway. `first` lists the original voters, if known.
    */
   #opened(state: SessionState, first: readonly PeerId[]): void {
-    if (!this.life.isLive) return
+    if (!this.lifecycle.isLive) return
     if (state.number < answeredThrough(this.#requests)) {
       // The session had ended unnoticed, and a delayed duplicate of its first request opened its key again. That later
       // session has none of the claims, and would wait for batch 1 forever.
-      return this.life.giveUp(silentSession())
+      return this.lifecycle.giveUp(silentSession())
     }
     this.#wasOpen = true
     this.#liveness.opened(state.epoch, this.#options.voters ?? first)
     answerBatch(this.#requests, state.number, state.results)
     this.#reconcile(state)
-    this.life.hasOpened()
+    this.lifecycle.hasOpened()
     this.#post(this.#requests.inFlight ?? nextBatch(this.#requests))
     this.#liveness.beat()
   }
@@ -280,7 +280,7 @@ export class RaftSession implements EmbeddedSession {
   }
 
   #send(pending: Pending): void {
-    if (!this.life.isLive) return pending.answer(null)
+    if (!this.lifecycle.isLive) return pending.answer(null)
     this.#requests.waiting.push(pending)
     this.#sendSoon()
   }
@@ -291,13 +291,13 @@ export class RaftSession implements EmbeddedSession {
     this.#isSending = true
     queueMicrotask(() => {
       this.#isSending = false
-      if (this.life.isOpen) this.#post(nextBatch(this.#requests))
+      if (this.lifecycle.isOpen) this.#post(nextBatch(this.#requests))
     })
   }
 
   #post(batch: Batch | null): void {
     if (batch === null) return
     const requests = batch.items.map(({ request }) => request)
-    this.life.link.send({ type: 'batch', session: this.#key, number: batch.number, requests })
+    this.lifecycle.link.send({ type: 'batch', session: this.#key, number: batch.number, requests })
   }
 }

@@ -201,7 +201,7 @@ describe('B5: the same id twice', () => {
     const twin = { session: 'twin', epoch: 1, id: 'p03', leaseMs: 300, host: { peer: 'p01', incarnation: 1 } }
     world.open('p01', twin)
     world.run(200)
-    expect(world.peer('p01').news.at(-1)).toEqual({ type: 'duplicate' })
+    expect(world.peer('p01').notification.at(-1)).toEqual({ type: 'duplicate' })
   })
 
   /** One of four peers is down, so three have to agree. One of them refuses `refusals` times. */
@@ -212,7 +212,7 @@ describe('B5: the same id twice', () => {
     world.split(['p02'], ['p01', 'p03'])
     const host = { peer: 'p01', incarnation: 1 }
     const twin = { session: 'twin', epoch: 1, id: 'somebody', leaseMs: 300, host }
-    const { news: notification } = world.peer('p01')
+    const { notification } = world.peer('p01')
     notification.length = 0
     world.open('p01', twin)
     for (let at = 0; at < 10 && notification.length === 0; at++) {
@@ -242,7 +242,7 @@ describe('B5: the same id twice', () => {
     world.campaign('p03', 'e')
     world.run(2_000)
     expect(world.wins.filter(({ epoch }) => epoch === first?.epoch)).toHaveLength(1)
-    expect(world.peer('p03').news).toContainEqual({ type: 'opened', epoch: 1 })
+    expect(world.peer('p03').notification).toContainEqual({ type: 'opened', epoch: 1 })
   })
 })
 

@@ -13,11 +13,11 @@ describe('two processes with one id that start at the same moment', () => {
       const host = { peer, incarnation: 1 }
       const twin: SessionFacts = { session: `twin of ${peer}`, epoch: 1, id: 'twin', leaseMs, host }
       Object.assign(world.peer(peer), { holder: null })
-      world.peer(peer).news.length = 0
+      world.peer(peer).notification.length = 0
       world.open(peer, twin)
     }
     world.run(40)
-    const heard = ['p01', 'p02'].map((id) => world.peer(id).news.map(({ type }) => type))
+    const heard = ['p01', 'p02'].map((id) => world.peer(id).notification.map(({ type }) => type))
     expect(heard.flat().filter((type) => type === 'opened')).toHaveLength(1)
     expect(heard.flat()).toContain('duplicate')
   })
@@ -141,16 +141,16 @@ describe('token mode: a higher epoch was won and released meanwhile', () => {
         view: nothing,
       } as const
       stage.hear('p2', reply)
-      expect(stage.news.filter(({ type }) => type === 'granted')).toEqual([])
+      expect(stage.notification.filter(({ type }) => type === 'granted')).toEqual([])
     })
 
     it(`the earlier leader is notified that it was replaced (${name} is known)`, () => {
       const { stage, session } = asking('token')
       stage.hear('p2', answerTo(stage, session))
       stage.hear('p2', { type: 'vote-reply', election: 'e', session, epoch: 1, granted: true, view: nothing })
-      expect(stage.news.at(-1)).toMatchObject({ type: 'granted', epoch: 1 })
+      expect(stage.notification.at(-1)).toMatchObject({ type: 'granted', epoch: 1 })
       for (const message of messages) stage.hear('p3', message)
-      expect(stage.news).toContainEqual({ type: 'superseded', election: 'e', epoch: 1 })
+      expect(stage.notification).toContainEqual({ type: 'superseded', election: 'e', epoch: 1 })
     })
   }
 
@@ -159,7 +159,7 @@ describe('token mode: a higher epoch was won and released meanwhile', () => {
     stage.hear('p2', answerTo(stage, session))
     stage.hear('p2', { type: 'vote-reply', election: 'e', session, epoch: 1, granted: true, view: nothing })
     stage.hear('p3', { ...end, won: 1 })
-    expect(stage.news.at(-1)).toMatchObject({ type: 'granted', epoch: 1 })
+    expect(stage.notification.at(-1)).toMatchObject({ type: 'granted', epoch: 1 })
   })
 })
 

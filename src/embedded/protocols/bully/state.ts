@@ -207,5 +207,5 @@ export function sendToAll(bully: Bully, message: BullyMessage): void {
 }
 
 export function emit(bully: Bully, session: SessionKey, notification: SessionNotification): void {
-  if (bully.local.has(session)) bully.effects.push({ type: 'tell', session, news: notification })
+  if (bully.local.has(session)) bully.effects.push({ type: 'tell', session, notification })
 }

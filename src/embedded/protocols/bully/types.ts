@@ -226,6 +226,6 @@ export type BullyEffect =
   | { readonly type: 'persist'; readonly sequence: number; readonly record: BullyRecord }
   /** Replaces the peer's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
-  | { readonly type: 'tell'; readonly session: SessionKey; readonly news: SessionNotification }
+  | { readonly type: 'tell'; readonly session: SessionKey; readonly notification: SessionNotification }
   /** The leader known to this peer has changed. `led` is null if the last one stopped. */
   | { readonly type: 'observed'; readonly election: string; readonly led: Leadership | null }

@@ -5,7 +5,7 @@ import type { Exclusivity } from './types.ts'
 const withdrawn = [{ session: 'p2.1', epoch: 1 }]
 
 /** Whether the session of this peer was ever notified of a win. */
-const isElected = (peer: SinglePeer): boolean => peer.news.some(({ type }) => type === 'granted')
+const isElected = (peer: SinglePeer): boolean => peer.notification.some(({ type }) => type === 'granted')
 
 describe('a voter', () => {
   it('votes once in an epoch, and in no earlier one', () => {

@@ -25,7 +25,7 @@ type State = Extract<PaxosReply, { type: 'state' }>
 interface Watch {
   readonly states: Map<PeerId, State>
   /** The last reported state, or null if none has been reported. */
-  told: Observed | null
+  lastReported: Observed | null
   /** When the split began. In a split, an owner has a majority only if the silent acceptors support it. */
   splitSince?: number | undefined
   /** The newest owner that was reported. Reports of earlier owners are ignored. */
@@ -33,7 +33,7 @@ interface Watch {
 }
 
 interface View extends SupportEpoch {
-  news: number
+  notificationCount: number
   heardAt: number
 }
 
@@ -54,7 +54,7 @@ export function createObserver(options: ObserverOptions, now: number): Observer 
 }
 
 export function observe(observer: Observer, instance: Instance): ObserverEffect[] {
-  const fresh: Watch = { states: new Map(), told: null, newest: { token: -1, revision: 0 } }
+  const fresh: Watch = { states: new Map(), lastReported: null, newest: { token: -1, revision: 0 } }
   observer.watches.set(instance, fresh)
   return [...observer.acceptors.keys()].map((to) => ({
     type: 'send',
@@ -93,13 +93,13 @@ export function heardFrom(
     // Watch again if a notification or the request itself was lost, or the acceptor has dropped its watchers.
     for (const [instance, { states }] of observer.watches) {
       const state = states.get(from)
-      if (reply.told !== view.news || state?.life !== view.life || state.tie !== view.tie)
+      if (reply.told !== view.notificationCount || state?.life !== view.life || state.tie !== view.tie)
         effects.push({ type: 'send', to: from, request: { type: 'watch', instance } })
     }
-    view.news = reply.told
+    view.notificationCount = reply.told
     return effects
   }
-  view.news += 1
+  view.notificationCount += 1
   const watch = observer.watches.get(reply.instance)
   const known = watch?.states.get(from)
   if (watch === undefined || (known?.life === reply.life && known.version > reply.version)) return effects
@@ -116,7 +116,7 @@ function viewOf(observer: Observer, from: PeerId, { life, tie }: SupportEpoch, n
   // A new disk takes its first `life` from the clock, so a lower `life` may still be the newer process.
   if (known !== undefined && life < known.life && now - known.heardAt <= observer.options.contactMs)
     return null
-  const view = { life, tie, news: 0, heardAt: now }
+  const view = { life, tie, notificationCount: 0, heardAt: now }
   observer.acceptors.set(from, view)
   return view
 }
@@ -125,8 +125,8 @@ function judge(observer: Observer, instance: Instance, now: number, effects: Obs
   const watch = observer.watches.get(instance)
   if (watch === undefined) return
   const state = stateOf(observer, watch, now)
-  if (state === null || isSame(watch.told, state)) return
-  watch.told = state
+  if (state === null || isSame(watch.lastReported, state)) return
+  watch.lastReported = state
   if (state.is === 'led') watch.newest = state.owner
   effects.push({ type: 'observed', instance, state })
 }
@@ -165,7 +165,7 @@ function stateOf({ options, acceptors, startedAt }: Observer, watch: Watch, now:
     if (now - splitSince > 2 * options.contactMs) return { is: 'unknown', isSplit: true }
   }
   // One acceptor may have dropped the owner, while the report of another that still has it is in flight.
-  const isLeft = watch.told?.is !== 'led' || !owned.has(watch.told.owner.token)
+  const isLeft = watch.lastReported?.is !== 'led' || !owned.has(watch.lastReported.owner.token)
   return vacant >= majority && isLeft ? { is: 'vacant' } : null
 }
 

@@ -32,7 +32,7 @@ export function advanceCommit<Data>(raft: Raft<Data>, out: Outbox<Data>, leader:
 /** Announces a new commit index immediately, because the winner of an election may be waiting at a follower. */
 export function pushCommit<Data>(raft: Raft<Data>, out: Outbox<Data>, leader: Leader): void {
   for (const [peer, progress] of leader.progress) {
-    if (Math.min(raft.commitIndex, progress.match) <= progress.toldCommit) continue
+    if (Math.min(raft.commitIndex, progress.match) <= progress.sentCommit) continue
     sendHeartbeat(raft, out, leader, peer, progress)
   }
 }

@@ -34,7 +34,7 @@ export function sendHeartbeat<Data>(
 ): void {
   // The follower's log may differ after `match` (etcd raft.go, sendHeartbeat).
   const commit = Math.min(raft.commitIndex, progress.match)
-  progress.toldCommit = commit
+  progress.sentCommit = commit
   const promise = raft.tuning?.promises.get(peer)
   send(raft, out, peer, {
     type: 'heartbeat',

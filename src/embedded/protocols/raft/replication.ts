@@ -136,7 +136,7 @@ function sendAppend<Data>(raft: Raft<Data>, out: Outbox<Data>, peer: PeerId, pro
   progress.inflight.push(last)
   if (progress.mode === 'replicate') {
     progress.next = last + 1
-    progress.toldCommit = Math.max(progress.toldCommit, Math.min(raft.commitIndex, last))
+    progress.sentCommit = Math.max(progress.sentCommit, Math.min(raft.commitIndex, last))
   }
   send(raft, out, peer, {
     type: 'append',

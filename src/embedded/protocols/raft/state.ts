@@ -21,7 +21,7 @@ export interface Progress {
   /** How many heartbeats have passed without a reply of any kind. */
   unheardBeats: number
   /** The commit index that was last sent to the follower. */
-  toldCommit: number
+  sentCommit: number
   /** The newest heartbeat round that it answered. */
   round: number
   /** Whether the follower has replied since the last quorum check. */
@@ -230,7 +230,7 @@ export function newProgress(mode: Progress['mode'], next: number): Progress {
     inflight: [],
     silentBeats: 0,
     unheardBeats: 0,
-    toldCommit: 0,
+    sentCommit: 0,
     round: 0,
     active: false,
   }

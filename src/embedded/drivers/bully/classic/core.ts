@@ -47,7 +47,9 @@ export class ClassicCore extends PeerCore<ClassicMessage, ClassicRecord> {
   protected run(input: ClassicInput | CommonInput<ClassicMessage>, now: number): Effects {
     return this.#step(this.#classic, input, now).flatMap((effect): Effects => {
       if (effect.type === 'persist') return [effect, { type: 'report-persisted', sequence: effect.sequence }]
-      return [effect.type === 'tell' ? { ...effect, news: this.#replyOf(effect.news) } : effect]
+      return [
+        effect.type === 'tell' ? { ...effect, notification: this.#replyOf(effect.notification) } : effect,
+      ]
     })
   }
 
@@ -59,7 +61,7 @@ export class ClassicCore extends PeerCore<ClassicMessage, ClassicRecord> {
     const { epoch, sequence } = request
     const ack = { epoch, sequence, voter: options.self, voterIncarnation: options.incarnation }
     // Acknowledge only after the heartbeat has been sent, so that the deadline never relies on an unsent one.
-    return [...effects, { type: 'tell', session, news: { type: 'ack', ack } }]
+    return [...effects, { type: 'tell', session, notification: { type: 'ack', ack } }]
   }
 
   #replyOf(notification: ClassicNotification): BullyReply {

@@ -32,19 +32,19 @@ function claimOf({ revision }: Classic, { name, own }: Election) {
 /** Tells the session once all linked peers know of the last change, or have taken too long. */
 export function emitWhenKnown(
   classic: Classic,
-  { session, news: notification }: Pick<PendingNotification, 'session' | 'news'>,
+  { session, notification }: Pick<PendingNotification, 'session' | 'notification'>,
 ): void {
   const missing = new Set<PeerId>()
   for (const { peer, isLinked } of classic.contacts.values()) if (isLinked) missing.add(peer)
   const dueAt = classic.now + answerMs(classic)
-  classic.pendingNews.push({ session, news: notification, revision: classic.revision, missing, dueAt })
+  classic.pendingNotifications.push({ session, notification, revision: classic.revision, missing, dueAt })
 }
 
 /** Delivers the notifications that are ready. This runs for every message, so it stops at the first that is not. */
 export function emitPendingNotifications(classic: Classic): void {
-  const { pendingNews: pendingNotifications } = classic
+  const { pendingNotifications } = classic
   while (pendingNotifications[0] !== undefined) {
-    const { session, news: notification, revision, missing, dueAt } = pendingNotifications[0]
+    const { session, notification, revision, missing, dueAt } = pendingNotifications[0]
     for (const peer of missing) {
       const { isLinked, confirmed } = classic.contacts.get(peer) as Contact
       if (!isLinked || confirmed >= revision) missing.delete(peer)

@@ -147,7 +147,7 @@ test('B10: the merge is announced only after the lower leader has stopped', () =
   const epochs = world.leaders().map((id) => world.peer(id).leads.get('e'))
   world.heal()
   world.run(500)
-  expect(world.peer('p02').news.at(-1)).toMatchObject({ type: 'superseded' })
+  expect(world.peer('p02').notification.at(-1)).toMatchObject({ type: 'superseded' })
   expect(world.leaders()).toEqual(['p02', 'p04'])
   expect(world.leaders().map((id) => world.peer(id).leads.get('e'))).toEqual(epochs)
   expect(world.ids.map((id) => world.followed(id))).toEqual(['p02', 'p02', 'p04', 'p04'])
@@ -244,14 +244,14 @@ test('B5: of two processes with one candidate id one is refused, even if they st
   world.run(10)
   world.start('p01', 'p03')
   world.run(400)
-  expect(world.peer('p01').news.map(({ type }) => type)).toEqual(['opened', 'duplicate'])
+  expect(world.peer('p01').notification.map(({ type }) => type)).toEqual(['opened', 'duplicate'])
   world.crash('p01')
   world.crash('p02')
   world.run(10)
   world.start('p01', 'twin')
   world.start('p02', 'twin')
   world.run(400)
-  const last = ['p01', 'p02'].map((id) => world.peer(id).news.at(-1)?.type)
+  const last = ['p01', 'p02'].map((id) => world.peer(id).notification.at(-1)?.type)
   expect(new Set(last)).toEqual(new Set(['duplicate', 'opened']))
 })
 
@@ -317,7 +317,7 @@ test('a leader that resigned does not lead until it campaigns again, and its suc
   world.leave('p01')
   world.run(settledMs)
   expect(world.leaders()).toEqual(['p04'])
-  expect(world.peer('p01').news).toContainEqual({ type: 'known', election: 'e', tag: 2 })
+  expect(world.peer('p01').notification).toContainEqual({ type: 'known', election: 'e', tag: 2 })
 })
 
 test('a paused leader has stopped before the next one leads', () => {
@@ -329,7 +329,7 @@ test('a paused leader has stopped before the next one leads', () => {
   expect(world.now - pausedAt).toBeGreaterThanOrEqual(world.leaseMs - world.heartbeatMs)
   world.run(settledMs)
   expect(world.leaders()).toEqual(['p02'])
-  expect(world.peer('p03').news.at(-1)).toEqual({ type: 'over' })
+  expect(world.peer('p03').notification.at(-1)).toEqual({ type: 'over' })
 })
 
 test('after a stall, a peer does not adopt a new leader based on messages from before it', () => {

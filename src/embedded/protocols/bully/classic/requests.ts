@@ -47,7 +47,7 @@ export function leave(classic: Classic, { election: name, session, heir, tag }: 
   const election = classic.elections.get(name)
   const notification = { type: 'known', election: name, tag } as const
   if (election !== undefined && release(classic, election, session, heir))
-    emitWhenKnown(classic, { session, news: notification })
+    emitWhenKnown(classic, { session, notification })
   else emit(classic, session, notification)
 }
 
@@ -60,5 +60,5 @@ export function proclaim(classic: Classic, request: Request<'proclaim'>): void {
   election.own = { ...own, version: own.version + 1, stand: { ...own.stand, metadata } }
   classic.changed.add(election)
   announce(classic, election)
-  emitWhenKnown(classic, { session, news: { type: 'known', election: name, tag } })
+  emitWhenKnown(classic, { session, notification: { type: 'known', election: name, tag } })
 }

@@ -116,7 +116,7 @@ export interface Election {
 /** News for a session, sent once the linked peers know of a change. */
 export interface PendingNotification {
   readonly session: SessionKey
-  readonly news: ClassicNotification
+  readonly notification: ClassicNotification
   readonly revision: number
   readonly missing: Set<PeerId>
   readonly dueAt: number
@@ -136,7 +136,7 @@ export interface Classic {
   readonly writes: Map<number, Election>
   readonly pacing: Pacing<Election>
   /** Oldest first. */
-  readonly pendingNews: PendingNotification[]
+  readonly pendingNotifications: PendingNotification[]
   /** Counts the changes to what this peer leads. */
   revision: number
   changedAt: number
@@ -162,7 +162,7 @@ export function createClassic(options: ClassicOptions, records: readonly Classic
     changed: new Set(),
     writes: new Map(),
     pacing: new Pacing(),
-    pendingNews: [],
+    pendingNotifications: [],
     revision: 0,
     changedAt: -Infinity,
     beatAt: -Infinity,
@@ -233,7 +233,7 @@ export function sendToAll(classic: Classic, body: ClassicBody): void {
 }
 
 export function emit(classic: Classic, session: SessionKey, notification: ClassicNotification): void {
-  if (classic.sessions.has(session)) classic.effects.push({ type: 'tell', session, news: notification })
+  if (classic.sessions.has(session)) classic.effects.push({ type: 'tell', session, notification })
 }
 
 /** Takes an epoch above all known ones. It may be used once it is on disk. */

@@ -126,6 +126,6 @@ function nextWake(classic: Classic): number | null {
   for (const contact of classic.contacts.values())
     if (contact.isLinked) at = Math.min(at, linkedUntil(classic, contact))
   for (const session of classic.sessions.values()) at = Math.min(at, sessionDueAt(session))
-  at = Math.min(at, classic.pendingNews[0]?.dueAt ?? Infinity)
+  at = Math.min(at, classic.pendingNotifications[0]?.dueAt ?? Infinity)
   return at === Infinity ? null : at
 }

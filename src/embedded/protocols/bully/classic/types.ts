@@ -174,6 +174,6 @@ export type ClassicEffect =
   | { readonly type: 'persist'; readonly sequence: number; readonly record: ClassicRecord }
   /** Replaces the peer's only timer, or cancels it if `at` is null. `at` is a `clock.monotonicMs()` reading. */
   | { readonly type: 'wake-at'; readonly at: number | null }
-  | { readonly type: 'tell'; readonly session: SessionKey; readonly news: ClassicNotification }
+  | { readonly type: 'tell'; readonly session: SessionKey; readonly notification: ClassicNotification }
   /** This peer follows another leader, or none. */
   | { readonly type: 'observed'; readonly election: string; readonly reign: Leadership | null }

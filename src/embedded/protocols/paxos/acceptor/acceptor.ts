@@ -35,7 +35,7 @@ export function createAcceptor(options: AcceptorOptions): Acceptor {
 /** `now` is `clock.monotonicMs()`, read after the input arrived. */
 export function stepAcceptor(acceptor: Acceptor, input: AcceptorInput, now: number): AcceptorEffect[] {
   acceptor.now = now
-  if (!acceptor.hasToldSure) wakeBy(acceptor, acceptor.unsureUntil)
+  if (!acceptor.hasReportedSure) wakeBy(acceptor, acceptor.unsureUntil)
   if (input.type === 'request') onRequest(acceptor, input.from, input.request)
   else if (input.type === 'evidence') onEvidence(acceptor, input)
   else onWake(acceptor)
@@ -78,7 +78,7 @@ function onKeepalive(acceptor: Acceptor, from: Address, { sequence, leaseMs }: R
   const session = heard(acceptor, from, leaseMs)
   // Persist the session's lease now, so that its first win does not have to wait for the disk.
   cover(acceptor, { ballot: 0, leaseMs })
-  const sentCount = session.newsSent
+  const sentCount = session.notificationsSent
   reply(acceptor, from, {
     type: 'keepalive-ack',
     sequence,

@@ -92,7 +92,7 @@ function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: Bal
     by: { session: rival.id, id: rival.id, token: rival.token, exclusivity: rival.exclusivity },
     silentMs,
     ahead: 0,
-    told: session.newsSent,
+    told: session.notificationsSent,
     ...supportEpochOf(acceptor, session),
   })
 }

@@ -17,7 +17,7 @@ export function reply({ effects }: Acceptor, to: Address, message: PaxosReply, a
 }
 
 export function sendNotification(acceptor: Acceptor, session: KnownSession, notification: PaxosReply): void {
-  session.newsSent += 1
+  session.notificationsSent += 1
   reply(acceptor, session.address, notification)
 }
 
@@ -41,7 +41,7 @@ export function sendFree(acceptor: Acceptor, instance: Instance, entry: Entry): 
   for (const [rank, { address }] of next.entries()) {
     const session = acceptor.sessions.get(address.session)
     if (session === undefined) continue
-    const sentCount = session.newsSent + 1
+    const sentCount = session.notificationsSent + 1
     sendNotification(acceptor, session, {
       type: 'free',
       instance,

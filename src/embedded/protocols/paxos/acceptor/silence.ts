@@ -39,12 +39,12 @@ export function onEvidence(
 export function onWake(acceptor: Acceptor): void {
   const { now, entries, sessions, bounds } = acceptor
   acceptor.wakeAt = null
-  if (!acceptor.hasToldSure && !isUnsure(acceptor)) {
-    acceptor.hasToldSure = true
+  if (!acceptor.hasReportedSure && !isUnsure(acceptor)) {
+    acceptor.hasReportedSure = true
     for (const [instance, entry] of entries)
       if (entry.accepted === null) sendChanged(acceptor, instance, entry)
   }
-  let next = acceptor.hasToldSure ? Infinity : acceptor.unsureUntil
+  let next = acceptor.hasReportedSure ? Infinity : acceptor.unsureUntil
   for (const [key, session] of [...sessions]) {
     const expiry = expiresAt(acceptor, session)
     if (now >= expiry) {

@@ -55,7 +55,7 @@ export interface KnownSession {
   heardAt: number
   supportEpoch: number
   /** How many notifications the session has been sent in this support epoch. */
-  newsSent: number
+  notificationsSent: number
   /** Another session waits for an instance that this one owns in token mode. */
   isContested: boolean
   readonly holds: Set<Instance>
@@ -90,7 +90,7 @@ export interface Acceptor {
   arrivals: number
   versions: number
   /** True after watchers were told that the acceptor is no longer unsure. */
-  hasToldSure: boolean
+  hasReportedSure: boolean
   wakeAt: number | null
   /** The time of the current step, by `clock.monotonicMs()`. */
   now: number
@@ -127,7 +127,7 @@ export function blankAcceptor(options: AcceptorOptions): Acceptor {
     supportEpochs: 0,
     arrivals: 0,
     versions: 0,
-    hasToldSure: longestLeaseMs === 0,
+    hasReportedSure: longestLeaseMs === 0,
     wakeAt: null,
     now: startedAt,
     effects: [],
@@ -184,7 +184,7 @@ export function sessionOf(acceptor: Acceptor, address: Address, leaseMs: number)
       leaseMs,
       heardAt: acceptor.now,
       supportEpoch: ++acceptor.supportEpochs,
-      newsSent: 0,
+      notificationsSent: 0,
       isContested: false,
       holds: new Set(),
       waits: new Set(),
@@ -201,7 +201,7 @@ export function sessionOf(acceptor: Acceptor, address: Address, leaseMs: number)
 /** Starts a new support epoch, which tells the session that one of its instances was dropped. It keeps the others. */
 export function beginSupportEpoch(acceptor: Acceptor, session: KnownSession): void {
   session.supportEpoch = ++acceptor.supportEpochs
-  session.newsSent = 0
+  session.notificationsSent = 0
 }
 
 export function supportEpochOf({ incarnation }: Acceptor, { supportEpoch }: KnownSession): SupportEpoch {

@@ -58,7 +58,7 @@ export function onFree(
 ): void {
   const view = proposer.acceptors.get(from)
   if (view !== undefined) {
-    view.news += 1
+    view.notificationCount += 1
     view.newest = Math.max(view.newest, reported)
   }
   const campaign = proposer.campaigns.get(instance)

@@ -21,8 +21,8 @@ export function onAcknowledged(
   for (const campaign of [...proposer.proposing]) winIfDue(proposer, campaign)
   view.newest = Math.max(view.newest, reported)
   // Notifications were lost, or were merely reordered with this reply, in which case asking again does no harm.
-  if (reported !== view.news) {
-    view.news = reported
+  if (reported !== view.notificationCount) {
+    view.notificationCount = reported
     for (const campaign of proposer.campaigns.values()) {
       if (campaign.phase === 'waiting') beginRound(proposer, campaign)
       else askAgain(proposer, campaign, from)

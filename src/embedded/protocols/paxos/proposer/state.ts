@@ -89,7 +89,7 @@ export interface Leaving {
 
 export interface AcceptorView extends SupportEpoch {
   /** How many notifications have arrived in this support epoch, including duplicates. */
-  news: number
+  notificationCount: number
   /** How many notifications the acceptor is known to have sent. */
   newest: number
   /** The highest keepalive that it acknowledged. */

@@ -14,7 +14,14 @@ export function isCurrent(proposer: Proposer, from: PeerId, reply: PaxosReply & 
   if (view?.life === life && tie < view.tie) return false
   if (view?.life === life && view.tie === tie) return true
   const acknowledgedBefore = view?.acknowledged ?? 0
-  acceptors.set(from, { life, tie, news: 0, newest: 0, acknowledged: acknowledgedBefore, missing: held })
+  acceptors.set(from, {
+    life,
+    tie,
+    notificationCount: 0,
+    newest: 0,
+    acknowledged: acknowledgedBefore,
+    missing: held,
+  })
   for (const campaign of campaigns.values()) {
     campaign.accepted.delete(from)
     if (view === undefined) continue
