@@ -60,8 +60,8 @@ export class Campaign {
   }
 
   /**
-   * After most doubts (see `History`), the wait comes after the win, so that a process with constant doubts can still
-   * lead.
+   * After most signs of data loss (see `DataLossTracker`), the candidate wins first and waits afterwards, so that a
+   * process that sees such signs all the time can still lead.
    */
   async acquire(yieldUntilMs: number): Promise<bigint> {
     const { env, dataLoss } = this.#context
@@ -142,7 +142,7 @@ export class Campaign {
       this.#session.exchange(name, undefined, signal),
     )
     try {
-      // The token to bid on, from a notice or from a read.
+      // The token to bid on, from a notification or from a read.
       let vacant: bigint | undefined
       let hasHeldBack = false
       for (;;) {

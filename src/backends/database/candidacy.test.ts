@@ -6,7 +6,9 @@ import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 import type { EndingSession, SyncRequest } from './election-table.ts'
 import type { Notifier } from './notifier.ts'
 
-/** A scene in which a process can enter `job` through the backend's contract, which tells more than an election. */
+/**
+ * A scene in which a process can enter `job` through the backend's contract, which reports more than an election does.
+ */
 function contractScene(kind: ServerKind = {}) {
   const stage = scene(kind)
   const enter = async ({ id, backend }: ModelProcess) => {
@@ -30,7 +32,7 @@ function contractScene(kind: ServerKind = {}) {
 }
 
 describe('a candidate', () => {
-  it('wins a vacant election with one read and one bid, without being told to wait', async () => {
+  it('wins a vacant election with one read and one bid, and never reports that it is waiting', async () => {
     const { start, enter } = contractScene()
     expect((await enter(start('a'))).events).toEqual(['won'])
   })
@@ -72,7 +74,7 @@ describe('a candidate', () => {
     expect([server.read('job').holder, syncs.at(-1)?.renewal?.forMs]).toEqual(['b', 3 * LEASE_MS])
   })
 
-  it('does not lead again with its last token if that win comes back during its bid', async () => {
+  it('gets a higher token even if the row of its previous win is restored during its bid', async () => {
     const { clock, server, start, within, lead } = scene()
     const a = start('a')
     const first = await lead(a)
@@ -122,7 +124,7 @@ describe('a candidate', () => {
     expect(server.read('job').holder).toBe('a')
   })
 
-  it('no longer asks for notices when it has won', async () => {
+  it('no longer asks for notifications when it has won', async () => {
     const { clock, start, within, lead } = scene()
     const first = await lead(start('a'))
     let notifier: Notifier | undefined

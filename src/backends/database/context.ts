@@ -23,7 +23,7 @@ export interface Database {
  */
 const REQUEST_SHARE = 0.4
 const REQUEST_MAX_MS = 5000
-/** The delay between two reads if no notices arrive, as a fraction of the lease. */
+/** The delay between two polls if no notifications arrive, as a fraction of the lease. */
 const POLL_SHARE = 1 / 10
 export const POLL_MAX_MS = 5000
 /** A shorter wait needs no explanation. */

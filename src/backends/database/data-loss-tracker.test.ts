@@ -25,7 +25,7 @@ describe('a new process', () => {
     await within(50, start('c').election('other').campaign())
   })
 
-  it('does not trust its own first note if the store was emptied before that arrived', async () => {
+  it('does not trust its own first marker if the store was emptied before the write arrived', async () => {
     const { server, start, within, lead } = scene()
     const [slow, b] = [start('slow'), start('b')]
     const lateNote = slow.next('swap', { requestMs: 300 })
@@ -136,7 +136,7 @@ describe('a running process', () => {
     expect(b.requests).not.toContain('swap')
   })
 
-  it('doubts a server without an identity after a gap, although its own row is intact', async () => {
+  it('suspects data loss after a gap on a server without an identity, although its own row is intact', async () => {
     const { clock, server, lead, a, b } = await twoProcesses({ hasIdentity: false })
     b.cut()
     await clock.advanceAsync(250)
@@ -148,7 +148,7 @@ describe('a running process', () => {
     expect(forgotten.isValid()).toBe(false)
   })
 
-  it('doubts a former primary, whose old note matches its identity', async () => {
+  it('suspects data loss on a former primary, although the old marker there matches its identity', async () => {
     const { clock, server, lead, a, b } = await twoProcesses()
     const marker = server.rows.get(DATA_LOSS_MARKER)!
     server.promote(0)
@@ -209,7 +209,7 @@ describe('a running process', () => {
     expect(first.isValid()).toBe(false)
   })
 
-  it('eventually leads even though it has constant doubts', async () => {
+  it('eventually leads even though it keeps seeing signs of data loss', async () => {
     const { lead, b } = await twoProcesses({ hasIdentity: false })
     b.fate = () => ({ replyMs: 110 })
     expect((await lead(b)).isValid()).toBe(true)

@@ -1,10 +1,9 @@
 /**
  * Tracks whether the store can be trusted. A store that has lost writes may have forgotten a leader that is still
- * working. Any sign of that is called a *doubt*, and a process starts its work no sooner than one lease after its last
- * doubt.
+ * working, so a process starts its work no sooner than one lease after the last sign of data loss.
  *
- * A process that has evidence of a loss writes the history note, with the time and the server's identity. The note
- * warns the other processes, and lets a later process that finds the same identity start without waiting.
+ * A process that has evidence of a loss writes the data-loss marker, with the time and the server's identity. The
+ * marker warns the other processes, and lets a later process that finds the same identity start without waiting.
  */
 import type { Clock } from '../../seams/clock.ts'
 import type { Call, ElectionTable, LongestLease, SessionRow, View } from './election-table.ts'
@@ -12,15 +11,15 @@ import { Leases } from './leases.ts'
 import { DATA_LOSS_MARKER } from './row-names.ts'
 import { ServerClock } from './server-clock.ts'
 
-/** The history note. Its lease is the longest that a forgotten leader may have had. */
+/** The stored record of the last possible loss. Its lease is the longest that a forgotten leader may have had. */
 interface DataLossMarker extends LongestLease {
-  /** Increases with each note, so that an older note from a restore is recognized. */
+  /** Increases with each marker, so that an older marker that a restore brings back is recognized. */
   readonly serial: number
   readonly identity: string | null
   readonly sinceUs: number
 }
 
-/** The reasons for a doubt, as the log gives them. */
+/** How the log describes each sign of data loss. */
 const DATA_LOSS_SIGNS = {
   empty: 'the store is new or was emptied',
   replaced: 'the server was restarted or replaced',
@@ -40,7 +39,7 @@ export class DataLossTracker {
   highest = 0n
   /** The token scope in the latest response. */
   scope: string | undefined
-  /** Counts the doubts. After each one, a session checks what it holds. */
+  /** Counts the signs of data loss. After each one, a session checks what it holds. */
   version = 0
   readonly #clock: Clock
   /** The lease of the backend. */
@@ -52,12 +51,12 @@ export class DataLossTracker {
   #markedAtMs = -Infinity
   #isMarkerDue = false
   #isSuspected = false
-  /** The row of the session that is writing the first note, until that session has been read again. */
+  /** The row of the session that is writing the first marker, until that session has been read again. */
   #adopter: SessionRow | null = null
   #lastSign: DataLossSign = 'empty'
   #suspectedAtMs = -Infinity
   #awayAtMs = -Infinity
-  /** The doubt whose wait ends last, and the candidate whose lease determines that wait. */
+  /** The sign of data loss whose wait ends last, and the candidate whose lease determines that wait. */
   #quiet: {
     readonly untilMs: number
     readonly reason: DataLossSign
@@ -97,8 +96,8 @@ export class DataLossTracker {
   }
 
   /**
-   * Writes the first note of a store that is new or was used by earlier versions. Resolves with true if the table could
-   * tell since when the store is safe.
+   * Writes the first data-loss marker of a store that is new or was used by earlier versions. Resolves with true if the
+   * table knew since when the store is safe.
    */
   async adopt(view: View, table: ElectionTable, call: Call): Promise<boolean> {
     if (this.#view !== undefined || markerIn(view) !== null) return false
@@ -116,7 +115,7 @@ export class DataLossTracker {
     return true
   }
 
-  /** Compares the response to a session's request with the previous one, and records any doubt. */
+  /** Compares the response to a session's request with the previous one, and records any sign of data loss. */
   saw(view: View): void {
     const last = this.#view
     const text = markerIn(view)
@@ -138,12 +137,12 @@ export class DataLossTracker {
     if (isRestored) this.lostWrites()
     else if (isNewMarker && marker.identity === view.identity) this.#follow(marker)
     else if (hasMoved) this.lostWrites(Infinity, 'replaced')
-    // The note's writer uses another node of the same cluster. If we overwrote its note, it would keep overwriting
+    // The marker's writer uses another node of the same cluster. If we overwrote its marker, it would keep overwriting
     // ours.
     else this.#suspectDataLoss('noted')
   }
 
-  /** Makes the next response count as a doubt, because another server may be granting leases. */
+  /** Makes the next response count as a sign of data loss, because another server may be granting leases. */
   suspect(): void {
     this.#isSuspected = true
   }
@@ -166,14 +165,15 @@ export class DataLossTracker {
   }
 
   /**
-   * Records evidence of a loss after `afterMs`. The other processes are warned, unless a note has appeared since then.
+   * Records evidence of a loss after `afterMs`. The other processes are warned, unless a marker has appeared since
+   * then.
    */
   lostWrites(afterMs = Infinity, reason: DataLossSign = 'lost'): void {
     this.#suspectDataLoss(reason)
     this.#isMarkerDue ||= this.#markedAtMs <= afterMs
   }
 
-  /** Writes the note if one is due. */
+  /** Writes the data-loss marker if one is due. */
   async warnOthers(table: ElectionTable, call: Call): Promise<void> {
     if (!this.#isMarkerDue || this.#view === undefined) return
     const { untilMs, candidateId } = this.#quiet
@@ -190,7 +190,7 @@ export class DataLossTracker {
     this.#markerText = text
     this.#serial = marker.serial
     this.#markedAtMs = this.#clock.monotonicMs()
-    // A leader whose row was deleted may have renewed its lease until it could read this note.
+    // A leader whose row was deleted may have renewed its lease until it could read this marker.
     this.#suspectDataLoss(this.#lastSign)
   }
 
@@ -205,7 +205,7 @@ export class DataLossTracker {
     if (atMs + leaseMs > this.#quiet.untilMs) this.#quiet = { untilMs: atMs + leaseMs, reason, candidateId }
   }
 
-  /** The first note is wrong if it has reached a store that was emptied meanwhile. Its writer then had to join again. */
+  /** The first marker is wrong if the store was emptied before it arrived. Its writer then had to join again. */
   #checkAdoption({ own }: View): void {
     if (own === null || own.id !== this.#adopter?.id) return
     if (own.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites(Infinity, 'empty')

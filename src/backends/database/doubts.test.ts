@@ -1,4 +1,4 @@
-/** How long each doubt makes a process wait, and what its note tells the others. */
+/** How long each sign of data loss makes a process wait, and how the data-loss marker warns the others. */
 import { describe, expect, it } from 'vitest'
 import { ModelServer } from '../../../test/support/database/model-server.ts'
 import { modelTable } from '../../../test/support/database/model-table.ts'
@@ -9,7 +9,10 @@ import { DATA_LOSS_MARKER, TOKEN_FLOOR } from './row-names.ts'
 const LEASE_MS = 1000
 const call = { signal: new AbortController().signal }
 
-/** A store without a note, which answers at once. Like most real tables, it leaves out rows that do not exist. */
+/**
+ * A store without a data-loss marker, which answers at once. Like most real tables, it leaves out rows that do not
+ * exist.
+ */
 function emptyStore() {
   const clock = manualClock()
   const server = new ModelServer(clock)
@@ -51,7 +54,7 @@ async function watchedStore() {
   return { ...store, a }
 }
 
-describe('a store without a note', () => {
+describe('a store without a data-loss marker', () => {
   it.each([
     [-5000, 0],
     [300, 300],
@@ -70,7 +73,7 @@ describe('a store without a note', () => {
     expect(marker).toEqual({ serial: 0, identity: server.identity, sinceUs: server.nowUs, leaseMs: 8000 })
   })
 
-  it('is waited for a lease if the table cannot tell', async () => {
+  it('costs a wait of one lease if the table does not know since when it is safe', async () => {
     const a = emptyStore().start()
     expect(await a.adopt(undefined)).toBe(false)
     expect(await a.waitMs()).toBe(LEASE_MS)
@@ -86,7 +89,7 @@ describe('a store without a note', () => {
 })
 
 describe('the wait', () => {
-  it('follows a change of scope, although the server and the note are the same', async () => {
+  it('follows a change of scope, although the server and the marker are the same', async () => {
     const { server, a } = await watchedStore()
     server.store.set('scope', 'other')
     expect(await a.waitMs()).toBe(LEASE_MS)
@@ -125,7 +128,7 @@ describe('the wait', () => {
     expect(await a.waitMs()).toBe(10_000)
   })
 
-  it('is not cut short by a later doubt, for this process or for a new one', async () => {
+  it('is not cut short by a later sign of data loss, for this process or for a new one', async () => {
     const { clock, server, start, addSession, a } = await watchedStore()
     addSession('slow', 10_000)
     await a.waitMs()
@@ -144,7 +147,7 @@ describe('the wait', () => {
   })
 })
 
-describe('the note', () => {
+describe('the data-loss marker', () => {
   it('is not written again for a loss that it already covers', async () => {
     const { clock, server, start, a } = await watchedStore()
     const lastSeenAtMs = clock.monotonicMs()
@@ -168,7 +171,7 @@ describe('the note', () => {
     expect(await start().waitMs()).toBe(LEASE_MS)
   })
 
-  it("reveals a restore to a process that has only read another's newer note", async () => {
+  it("reveals a restore to a process that has only read another's newer marker", async () => {
     const { clock, server, start, a } = await watchedStore()
     const b = start()
     await b.waitMs()
@@ -202,7 +205,7 @@ describe('the explanation of a wait', () => {
     expect(a.dataLoss.explain(500)).toBe(`the server was restarted or replaced, ${atWork}`)
   })
 
-  it('gives the latest doubt, and not an older note that was read after it', async () => {
+  it('gives the latest sign of data loss, and not an older marker that was read after it', async () => {
     const { clock, server, start, a } = await watchedStore()
     server.promote(0)
     await start().waitMs()

@@ -226,7 +226,7 @@ it('deletes elections ten leases after their release, keeps memos, and keeps tok
   expect((await lead(start('b'), 'job-0')).token).toBeGreaterThan(all[0]!.token)
 })
 
-it('tells an observer of the vacancy after the row of a dead leader was deleted', async () => {
+it('reports the vacancy to an observer after the row of a dead leader was deleted', async () => {
   const { server, start, within, lead } = scene()
   const a = start('a')
   const leadership = await lead(a)

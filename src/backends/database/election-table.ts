@@ -67,7 +67,7 @@ export interface NamedRow extends RowContent {
   /** @default 'time' */
   readonly exclusivity?: Exclusivity
   /**
-   * For how long the table itself will wake this row's readers when it changes. @default depends on `Notices.arrive`
+   * For how long the table itself will wake this row's readers when it changes. @default depends on `Notifier.arrive`
    */
   readonly watchedForMs?: number
 }
@@ -169,9 +169,9 @@ export interface ElectionTable {
   /** Creates what is missing. `formerScope` is given if this process has seen the store before, and should be kept. */
   create(formerScope: string | undefined, o: Call): Promise<void>
   /**
-   * For a store without a history note, resolves with the time after which no forgotten leader can still be working.
-   * That is 0 if the store was created without a `formerScope` and cannot merely have been emptied, and undefined if
-   * the table cannot tell.
+   * For a store without a data-loss marker, resolves with the time after which no forgotten leader can still be
+   * working. That is 0 if the store was created without a `formerScope` and cannot merely have been emptied, and
+   * undefined if the table does not know.
    */
   safeFromUs(o: Call): Promise<number | undefined>
   /** Adds to the random id of a new session what the table's other users need to know about it. */

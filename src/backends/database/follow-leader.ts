@@ -9,11 +9,11 @@ export interface Readings {
    * leader.
    */
   read(o: Cancellable, isNoticed: boolean): Promise<LeaderRecord | null | undefined>
-  /** The time until the next read if no notice arrives. */
+  /** The time until the next read if no notification arrives. */
   againInMs(): number
 }
 
-/** Reads who leads now and after each notice. */
+/** Reads who leads now and after each notification. */
 export function followLeader(
   name: string,
   on: ObserveEvents,

@@ -42,7 +42,7 @@ describe("another process's session", () => {
     expect(leases.leftMs(expiringIn(HOUR_MS))).toBe(LEASE_MS)
   })
 
-  it('is remembered for twice the life of a standby, and then forgotten as new sessions appear', () => {
+  it('is remembered for twice the TTL of a standby, and then forgotten as new sessions appear', () => {
     const { clock, leases, expiringIn } = watcher()
     const row = expiringIn(LEASE_MS)
     leases.saw(row)

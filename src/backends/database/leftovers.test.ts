@@ -35,7 +35,7 @@ async function afterRelease() {
 }
 
 describe('a release that the store has lost', () => {
-  it('is repeated with the next renewal after a doubt, and nothing else is touched', async () => {
+  it('is repeated with the next renewal after a sign of data loss, and nothing else is touched', async () => {
     const { clock, server, kept, other, searches, loseRelease, standbys } = await afterRelease()
     loseRelease()
     server.promote(0)
@@ -88,7 +88,7 @@ it('the row of a standby that has given up is removed although the first attempt
   expect(standbys()).toBe(0)
 })
 
-it('a session that has released nothing does not search, even after a doubt', async () => {
+it('a session that has released nothing does not search, even after a sign of data loss', async () => {
   const { clock, server, start, lead } = scene()
   const a = start('a')
   await lead(a)

@@ -39,8 +39,8 @@ export class Leftovers {
   }
 
   /**
-   * A check is due after every doubt. A loss can also go unnoticed, so another one follows a few leases after a
-   * release.
+   * A check is due after every sign of data loss. A loss can also leave no sign, so another check follows a few leases
+   * after a release.
    */
   async freeIfDue(): Promise<void> {
     const { env, dataLoss } = this.#context

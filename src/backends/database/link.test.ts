@@ -50,7 +50,7 @@ it.each([
   expect(opened).toBe(connections)
 })
 
-it('wakes the readers once when a connection with notices is lost', async () => {
+it('wakes the readers once when a connection that delivers notifications is lost', async () => {
   const clock = manualClock()
   const notifier = new Notifier(clock)
   let lose = (): void => undefined

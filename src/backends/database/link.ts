@@ -6,7 +6,7 @@ import type { Notifier } from './notifier.ts'
 
 export interface LinkOptions<Open> {
   readonly clock: Clock
-  /** The notices that arrive over this connection. */
+  /** The notifications that arrive over this connection. */
   readonly notifier?: Notifier
   readonly connectMs: number
   /** A likely reason, other than the network, why no connection can be opened. */
@@ -87,7 +87,8 @@ export class Link<Open extends { close(): Promise<void> }> {
     const lost = (): void => {
       const wasListening = this.#connection === connecting && notifier?.arrive === true
       this.#drop(connecting)
-      // Readers that rely on notices would now sleep for a lease, so wake them. Their next read opens a new connection.
+      // Readers that rely on notifications would now sleep for a lease, so wake them. Their next read opens a new
+      // connection.
       if (wasListening) notifier.wake()
     }
     const opening = open({ signal: attempt.signal, lost })
@@ -102,7 +103,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     connecting.then(
       (opened) => {
         if (this.#connection === connecting) this.current = opened
-        // Any notices that were sent before this connection opened have been missed.
+        // Any notifications that were sent before this connection opened have been missed.
         notifier?.received()
       },
       () => this.#drop(connecting),

@@ -24,8 +24,8 @@ export interface WatchedLeader {
 export interface LockWaitOptions<Open> extends TableEnv {
   readonly open: LinkOptions<Open>['open']
   /**
-   * Waits at most LOCK_WAIT_S for this leader's lock, on a connection that took `loginMs` to open. Resolves with the
-   * notices of the elections that it has freed. If there are none, the elections are read again.
+   * Waits at most LOCK_WAIT_S for this leader's lock, on a connection that took `loginMs` to open. Resolves with a
+   * notification for each election that it has freed. If there are none, the elections are read again.
    */
   wait(open: Open, leader: WatchedLeader, loginMs: number): Promise<readonly string[]>
   /** The most leaders to wait for at the same time. */

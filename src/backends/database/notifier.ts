@@ -1,6 +1,6 @@
 /**
- * Notices that an election has changed. A notice only wakes the readers, and decisions rest on what they read or write
- * next.
+ * Delivers the notifications that an election has changed. A notification only wakes the readers, whose decisions rest
+ * on what they read or write next.
  */
 import type { Clock } from '../../seams/clock.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
@@ -14,11 +14,11 @@ export interface Notification {
 
 const BACK_OFF_MS = 100
 
-/** The notice for when any change may have been missed. */
+/** The notification that stands for a gap, in which any change may have been missed. */
 const GAP: Notification = { by: '', freed: undefined }
 
 export interface Reader {
-  /** Resolves with the newest notice since the last call, or with undefined after `ms`. */
+  /** Resolves with the newest notification since the last call, or with undefined after `ms`. */
   next(ms: number): Promise<Notification | undefined>
   /** Pauses after a failed read. `next` would not wait, because a lost connection wakes the readers. */
   backOff(): Promise<void>
@@ -28,9 +28,9 @@ export interface Reader {
 export class Notifier {
   readonly #clock: Clock
   readonly #readers = new Map<string, Set<(notification: Notification) => void>>()
-  /** True if the notices of other processes arrive. Otherwise elections are read at short intervals. */
+  /** True if the notifications of other processes arrive. Otherwise elections are polled at short intervals. */
   arrive = false
-  /** Called when a reader begins to wait. A table whose notices are costly may ask for them only then. */
+  /** Called when a reader begins to wait. A table whose notifications are costly can put off subscribing until then. */
   onAwaited: (() => void) | undefined
   readonly #waiting = new Set<unknown>()
 
@@ -44,8 +44,8 @@ export class Notifier {
   }
 
   /**
-   * `text` is `TOKEN SESSION ELECTION` for an election that was freed, `- SESSION ELECTION` for another change, or the name of the
-   * election alone. Without a text, notices may have been missed.
+   * `text` is `TOKEN SESSION ELECTION` for an election that was freed, `- SESSION ELECTION` for another change, or the
+   * name of the election alone. Without a text, notifications may have been missed.
    */
   received(text = ''): void {
     const [, token = '-', by = '', election = text] = /^(\d+|-) (\S*) (.*)$/s.exec(text) ?? []

@@ -5,7 +5,7 @@ import type { DatabaseContext } from './context.ts'
 import { RowReader } from './row-reader.ts'
 import { leaderIn } from './snapshot.ts'
 
-/** Tells an observer who leads, now and after each change. */
+/** Reports to an observer who leads, now and after each change. */
 export function observe(context: DatabaseContext, name: string, on: ObserveEvents): { close(): void } {
   const closed = new AbortController()
   const { signal } = closed
@@ -14,7 +14,7 @@ export function observe(context: DatabaseContext, name: string, on: ObserveEvent
   let newest = 0n
   let behindSinceMs: number | undefined
 
-  /** Returns the time after which the state may change without a notice. */
+  /** Returns the time after which the state may change without a notification. */
   const emit = (row: NamedRow): number => {
     const nowMs = context.env.clock.monotonicMs()
     const aliveMs = context.aliveForMs(row)

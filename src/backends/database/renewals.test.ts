@@ -80,7 +80,7 @@ describe('a read', () => {
     expect(syncs[0]?.renewal).toMatchObject({ bids: [] })
   })
 
-  it('whose answer is lost raises no doubt on a server without an identity', async () => {
+  it('whose answer is lost is no sign of data loss on a server without an identity', async () => {
     const { clock, within, a } = await inRole('an idle process', anonymous)
     await clock.advanceAsync(LEASE_MS)
     void a.next('sync', { losesReply: true })
@@ -198,7 +198,7 @@ describe('a session', () => {
     expect(renewalsIn(syncs)).toHaveLength(1)
   })
 
-  it('that has found the store missing waits, even if it comes back with the same note', async () => {
+  it('that has found the store missing waits, even if it comes back with the same marker', async () => {
     const { server, start, within, lead, a, leadership } = await inRole('a leader')
     const b = start('b')
     const forgotten = await lead(b, 'other')

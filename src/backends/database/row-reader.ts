@@ -12,7 +12,7 @@ const MARGIN_MS = 1
 
 /**
  * Follows the row of one election. A process that follows many elections of one leader reads only one of them per
- * lease. That read shows whether the leader is alive, and notices cover everything else.
+ * lease. That read shows whether the leader is alive, and notifications cover everything else.
  */
 export class RowReader {
   readonly #context: DatabaseContext
@@ -22,8 +22,8 @@ export class RowReader {
   #unchanged: NamedRow | undefined
   #skips = 0
   /**
-   * The `History.version` of the last read. A doubt forces a new read, because a store that loses writes sends no
-   * notice.
+   * The `DataLossTracker.version` of the last read. A sign of data loss forces a new read, because a store that loses
+   * writes sends no notification.
    */
   #version = 0
 
@@ -53,7 +53,10 @@ export class RowReader {
     return probe
   }
 
-  /** Waits for a notice, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed read. */
+  /**
+   * Waits for a notification, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed
+   * read.
+   */
   async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notification | undefined> {
     const { notifier, timing, pollMs } = this.#context
     if (row === undefined) await this.#notifications.backOff()

@@ -1,4 +1,4 @@
-/** The table in README.md, from what a process finds in its own row to the doubt that follows. */
+/** Tests the table in README.md, which maps what a process finds in its own row to a sign of data loss. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
 import type { View } from './election-table.ts'
@@ -11,11 +11,11 @@ interface Case {
   readonly rowId?: string
   readonly nowMs?: number
   readonly serverMs?: number
-  /** The life that the last answered renewal gave the session. A standby's is three leases. @default one lease */
+  /** The TTL that the last answered renewal gave the session. A standby's is three leases. @default one lease */
   readonly ttlMs?: number
   readonly leaseMs?: number
   readonly replacedMs?: number
-  /** The life that this request asks for, if it is a renewal. */
+  /** The TTL that this request asks for, if it is a renewal. */
   readonly askedMs?: number
   readonly hasUnanswered?: boolean
   readonly view?: Partial<View>
@@ -105,7 +105,7 @@ describe("a process's own row", () => {
     expect(find(given)).toMatchObject({ verdict, sign })
   })
 
-  it('has the verdicts and doubts that the design note lists', () => {
+  it('has the verdicts and signs of data loss that the design note lists', () => {
     const marker = readFileSync(new URL('README.md', import.meta.url), 'utf8')
     const listed = [...marker.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
     const pairs = (rows: readonly (readonly unknown[])[]) => new Set(rows.map((row) => row.join(' ')))

@@ -1,6 +1,6 @@
 /**
- * This process's own session row, which serves as a witness of the store's history. Each renewal replaces the expiry
- * that the previous one wrote, so an older expiry or a missing row reveals that the store has lost writes.
+ * This process's own session row, which serves as a canary for data loss. Each renewal replaces the expiry that the
+ * previous one wrote, so an older expiry or a missing row reveals that the store has lost writes.
  */
 import { sessionGone } from '../../runtime/session/failures.ts'
 import type { Bid, Call, SessionIdentity, View } from './election-table.ts'
@@ -47,11 +47,11 @@ export interface Expected {
   readonly unanswered: Sent | undefined
   /** `unanswered`, or else the renewal in the request that is being answered. */
   readonly open: Sent | undefined
-  /** The life that this request has asked for, if it was a renewal. */
+  /** The TTL that this request has asked for, if it was a renewal. */
   readonly askedMs: number | undefined
 }
 
-/** What a process can find in its own row, and the doubt that follows. README.md explains each verdict. */
+/** What a process can find in its own row, and which sign of data loss that is. README.md explains each verdict. */
 const SIGN_AFTER = {
   renewed: 'none',
   unchanged: 'none',
@@ -66,7 +66,9 @@ type Verdict = keyof typeof SIGN_AFTER
 export interface Finding {
   readonly verdict: Verdict
   readonly sign: (typeof SIGN_AFTER)[Verdict]
-  /** A server without an identity may have failed over since the last renewal, which is a doubt of its own. */
+  /**
+   * A server without an identity may have failed over since the last renewal, which is a separate sign of data loss.
+   */
   readonly isUnwatched: boolean
   readonly isAlive: boolean
 }
@@ -100,7 +102,7 @@ export class SessionCanary {
     return this.#view.identity === null ? beatMsOf(this.#leaseMs) : Infinity
   }
 
-  /** The fraction of the session's life that has passed since its last renewal, or 1 if that got no answer. */
+  /** The fraction of the session's TTL that has passed since its last renewal, or 1 if that got no answer. */
   get usedShare(): number {
     const { sentAtMs, forMs } = this.#written
     return this.#unanswered === undefined ? (this.#context.env.clock.monotonicMs() - sentAtMs) / forMs : 1
@@ -144,7 +146,7 @@ export class SessionCanary {
     this.#isClosed = true
   }
 
-  /** Reports any doubt to the history, and returns false if the session has ended. */
+  /** Reports any sign of data loss to the `DataLossTracker`, and returns false if the session has ended. */
   #learn(view: View, request: Pick<Expected, 'open' | 'askedMs'>): boolean {
     const { env, dataLoss } = this.#context
     const nowMs = env.clock.monotonicMs()
@@ -206,7 +208,7 @@ function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expe
   return isNew && open !== undefined ? 'late-renewal' : 'rolled-back'
 }
 
-/** Others delete a session only after it has expired. A bid may have cut its life to one lease. */
+/** Others delete a session only after it has expired. A bid may have cut its TTL to one lease. */
 function verdictOnAbsence(ageMs: number, nowUs: number, expected: Expected): Verdict {
   const { written, unanswered, askedMs = Infinity } = expected
   const ttlMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)

@@ -22,8 +22,8 @@ const YIELD_MS = 100
 /** Each renewal rereads this many of the session's elections, in rotation, because their rows may have been deleted. */
 const CHECKS_PER_RENEWAL = 50
 /**
- * After the first fraction of its life, a standby is renewed along with a read, and after the second by its own
- * request.
+ * Once `RENEW_WITH_READ` of its TTL has passed, a standby's session is renewed along with a read. After `RENEW_ALONE`,
+ * it is renewed by a request of its own.
  */
 const RENEW_WITH_READ = 1 / 6
 const RENEW_ALONE = 1 / 3
@@ -61,7 +61,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly #yields = new Map<string, { readonly atMs: number; readonly forPollsMs: number }>()
   readonly #askedToResign = new WeakSet<Campaign>()
   readonly #unlisten: () => void
-  /** The check of all elections after the doubt with this `History.version`. */
+  /** The check of all elections that follows the sign of data loss with this `DataLossTracker.version`. */
   #check: { readonly version: number; readonly done: Promise<unknown> } | undefined
   #proof: Promise<void> | undefined
   #beat: Timer | undefined
@@ -226,7 +226,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notices arrive.
+   * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notifications
+   * arrive.
    */
   #scheduleBeat(fromMs = this.#context.env.clock.monotonicMs()): void {
     const { env, notifier } = this.#context
@@ -251,8 +252,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * The store may have lost a win but kept the session, so after a doubt a renewal counts only once every row has been
-   * reread.
+   * The store may have lost a win but kept the session, so after a sign of data loss a renewal counts only once every
+   * row has been reread.
    */
   async #checkAfterDataLoss(): Promise<void> {
     const { version } = this.#context.dataLoss

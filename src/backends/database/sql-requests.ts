@@ -25,7 +25,7 @@ export interface SqlRequestsOptions extends TableEnv {
 
 /** The SQL that an error message offers to a user without privileges. */
 export interface SqlRemedy {
-  /** A query for one row that tells who the user is. */
+  /** A query for one row that identifies the user. */
   readonly whoAmI: string
   /** Creates the tables, and grants access to them if `user` or the error says to whom. */
   statements(user: Row | undefined, error: unknown): readonly string[]

@@ -27,7 +27,7 @@ export class StandbyRow {
   readonly #context: DatabaseContext
   readonly #row: RowContent
   #writing = Promise.resolve()
-  /** The `History.version` at which the row was written. */
+  /** The `DataLossTracker.version` at which the row was written. */
   #version: number | undefined
 
   constructor(context: DatabaseContext, { id, candidateId }: SessionIdentity, election: string) {
