@@ -55,7 +55,10 @@ export interface Dismissal {
   readonly attempt: number
 }
 
-/** Marks a forgotten job, as `tombstones.ts` describes. 0.5.0 and earlier erase it whenever they change the controls. */
+/**
+ * What `forget()` leaves of a job, as `tombstones.ts` describes. 0.5.0 and earlier erase it whenever they change the
+ * controls.
+ */
 export interface Tombstone {
   readonly type: 'forget'
   readonly job: string

@@ -18,7 +18,7 @@ export class CronExpressions {
   readonly #warnings = new Set<string>()
   readonly #warn: (warning: string) => void
 
-  /** `warn` is called once for each doubtful expression or zone. */
+  /** `warn` is called once for each expression or zone that is probably a mistake. */
   constructor(warn: (warning: string) => void) {
     this.#warn = warn
   }

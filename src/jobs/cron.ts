@@ -56,7 +56,8 @@ export class CronTicks {
     reports.seen(record)
     this.#job.listing.registered()
     const current = withoutForgottenTicks(record, controls.of(job), this.#timetable)
-    // If ticks are dropped, the mark stays for replicas that have read the record before the new next tick is stored.
+    // If ticks are dropped, the tombstone stays for replicas that have read the record before the new next tick is
+    // stored.
     if (current === record && isGone(record, controls.of(job))) this.#job.listing.removeTombstone()
     const { nextTick } = current
     const nowMs = backend.env.clock.wallMs()

@@ -66,7 +66,9 @@ function factsOf(given: Given): Facts {
   }
 }
 
-/** A decision in words: what it reports, what it changes in the record, its step, and when it looks again, in seconds. */
+/**
+ * A decision in words: what it reports, what it changes in the record, its step, and when it polls next, in seconds.
+ */
 function summary(given: Given): string {
   const facts = factsOf(given)
   const { reports, step, pollAtMs } = decide(facts)

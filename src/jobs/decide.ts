@@ -1,6 +1,6 @@
 /**
- * The core of a job: one pure function that says what a replica reports, writes and begins, and when it looks again.
- * README.md explains the rules.
+ * The core of a job: one pure function that says what a replica reports, writes and begins, and when it polls the
+ * record next. README.md explains the rules.
  */
 import { isStopped } from './controls.ts'
 import { withUnwrittenEnd } from './facts.ts'

@@ -9,11 +9,11 @@ export const DEPLOY_MS = 3_600_000
 /** All changes happen in the background, and after a failure the next run tries again. */
 export class Listing {
   readonly #deps: JobDeps
-  /** The id of the latest mark, or 0. Undefined until a job of `cron()` or `every()` has read the controls. */
+  /** The id of the latest tombstone, or 0. Undefined until a job of `cron()` or `every()` has read the controls. */
   #knownTombstone: number | undefined
   /**
-   * On the monotonic clock. It is set when a mark appears, because this replica is then probably being replaced. A job
-   * of `run()` waits for its next call instead, however long that takes.
+   * On the monotonic clock. It is set when a tombstone appears, because this replica is then probably being replaced. A
+   * job of `run()` waits for its next call instead, however long that takes.
    */
   #unlistedUntilMs: number | undefined
 
@@ -21,7 +21,7 @@ export class Listing {
     this.#deps = deps
   }
 
-  /** Call it after the first read, so that a mark from before the registration is not taken for a new one. */
+  /** Call it after the first read, so that a tombstone from before the registration is not taken for a new one. */
   registered(): void {
     this.#knownTombstone = this.#tombstone?.id ?? 0
     this.#unlistedUntilMs = undefined
@@ -46,14 +46,14 @@ export class Listing {
   removeTombstone({ isRequested = false } = {}): void {
     const tombstone = this.#tombstone
     if (this.#staysUnlisted && !isRequested) return
-    // Earlier releases erase marks.
+    // Earlier releases erase tombstones.
     if (tombstone !== undefined || this.#unlistedUntilMs !== undefined)
       this.#deps.list.add(this.#deps.job, { mayBeMissing: true })
     this.#unlistedUntilMs = undefined
     if (tombstone !== undefined) this.#update((all) => withoutTombstone(all, tombstone))
   }
 
-  /** The mark follows the record, so that the job starts with its next tick if it returns. */
+  /** Copies the record's next tick into the tombstone, so that the job starts with its next tick if it returns. */
   recordWritten(): void {
     const tombstone = this.#tombstone
     const { nextTick } = this.#deps.record.newest

@@ -39,7 +39,7 @@ export function withPauseRestored(controls: Controls, pause: Pause): Controls {
   return { ...controls, entries: entries.toSpliced(at === -1 ? entries.length : at, 0, pause) }
 }
 
-/** The marks of forgotten jobs never expire, but they have a limit that leaves room for the rest. */
+/** Tombstones never expire, but their own size limit leaves room for the other controls. */
 function bytesWithoutTombstones({ controls, bytes }: ObservedControls): number {
   return bytes - latestTombstones(controls.entries).bytes
 }

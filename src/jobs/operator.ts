@@ -73,7 +73,7 @@ export class JobOperator {
   forget(job: string): Promise<void> {
     const { name, backend, controls, list } = this.#deps
     return this.#withinLimit(job, async (signal) => {
-      // The mark comes last, because a replica that finds it may list the job again.
+      // The tombstone is written last, because a replica that finds it may list the job again.
       await list.remove(job, signal)
       try {
         const record = await readStoredJob(backend, jobElection(name, job), signal)

@@ -7,7 +7,7 @@ import type { MemoBackend } from './memos.ts'
 const POLL_MIN_MS = 2000
 /** A backend with a very long lease is meant to be asked rarely. */
 const POLLS_PER_LEASE = 20
-/** While notices arrive, one poll in this many is enough to cover a lost notice and to notice a silent outage. */
+/** While notifications arrive, one poll in this many is enough to cover a lost one and to detect a silent outage. */
 const POLLS_PER_READ = 5
 /** Each refused request may be a line in an audit log. */
 const REFUSED_POLL_MS = 60_000

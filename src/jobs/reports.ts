@@ -1,4 +1,4 @@
-/** Tells people what became of a job's ticks, through background failures, the logger and diagnostics channels. */
+/** Reports what became of a job's ticks, through background failures, the logger and diagnostics channels. */
 import type { BackendEnv } from '../contract/backend.ts'
 import type { ElectionLogger } from '../election/logger.ts'
 import { MandateError } from '../errors.ts'

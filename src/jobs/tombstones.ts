@@ -1,12 +1,13 @@
 /**
- * `forget()` takes a job off the list, and leaves a mark in the controls. Without that mark, a replica that schedules the
- * job again would take the gap for an outage. It cannot go into the record, because a run may be holding that.
+ * `forget()` takes a job off the list, and leaves a tombstone in the controls. Without it, a replica that schedules the
+ * job again would take the gap for an outage. The tombstone cannot go into the job's record, because a run may be
+ * holding that.
  */
 import { mapped, type Control, type Controls, type Tombstone, type JobControls } from './controls.ts'
 import { withoutFurtherAttempts, type StoredJob } from './stored-job.ts'
 import type { Timetable } from './timetable.ts'
 
-/** Most forgotten jobs never return, and their marks must not crowd the controls. */
+/** Most forgotten jobs never return, and their tombstones must not crowd the controls. */
 const KEPT_MAX = 200
 const KEPT_BYTES_MAX = 30_000
 
@@ -14,7 +15,7 @@ export function tombstoneIn(controls: JobControls): Tombstone | undefined {
   return controls.find((entry) => entry.type === 'forget')
 }
 
-/** Replaces the job's earlier mark. */
+/** Replaces the job's earlier tombstone. */
 export function withTombstone(controls: Controls, { job, nextTick }: StoredJob, minId: number): Controls {
   const id = Math.max(controls.lastId + 1, minId)
   const others = controls.entries.filter((entry) => entry.type !== 'forget' || entry.job !== job)
@@ -23,7 +24,7 @@ export function withTombstone(controls: Controls, { job, nextTick }: StoredJob, 
   return { lastId: id, entries: entries.filter((entry) => entry.type !== 'forget' || kept.has(entry)) }
 }
 
-/** The marks that are worth keeping, and the room that they take in the controls. */
+/** The tombstones that are worth keeping, and the bytes that they take in the controls. */
 export function latestTombstones(entries: readonly Control[]): { kept: ReadonlySet<Control>; bytes: number } {
   const kept = new Set<Control>()
   let bytes = 0
