@@ -11,7 +11,7 @@ import { replicasIn, type Located, type AdvertisedReplica, type View } from '../
 
 export type Decision =
   | { readonly is: 'wait'; readonly reason: string }
-  /** `rank` is the number of replicas that get to propose a plan before this one. */
+  /** Bootstrap ("found") a cluster of `members`. `rank` is how many replicas get to propose a plan before this one. */
   | { readonly is: 'found'; readonly members: readonly Located[]; readonly rank: number }
 
 /** `named` holds the addresses of a current lookup. `isForced` means that an operator says to ignore silent ones. */

@@ -1,6 +1,7 @@
 /**
  * What a process knows about a cluster, and whether that cluster can still have a leader. The knowledge is a copy of
- * the newest Raft membership that any replica has shown. A silent member may be alive, whatever `discover` returns.
+ * the newest Raft membership that any replica has advertised. A silent member may be alive, whatever `discover`
+ * returns.
  */
 import { hasMajorityWithout, voters as votersOf } from '../../protocols/quorum/majority.ts'
 import { isNewer as isLater } from '../../protocols/raft/members.ts'

@@ -30,7 +30,7 @@ export interface ReplicaOptions extends Pick<AdvertisedReplica, 'id' | 'cluster'
   /** The longest lease that a cluster of these replicas grants. A new cluster may begin after this time. */
   readonly leaseMaxMs: number
   readonly bounds: ClockBounds
-  /** If true, this replica proposes a cluster only after a call of `found()`. */
+  /** If true, this replica proposes a cluster only after a call of `bootstrap()`. */
   readonly isManual: boolean
   readonly clock: Clock
   readonly random: Random

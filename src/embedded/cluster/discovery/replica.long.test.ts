@@ -354,7 +354,7 @@ interface Node {
   named: ReadonlySet<string>
 }
 
-/** Any order of questions, answers, restarts and lost disks, with views of the DNS server that differ. */
+/** Any order of discovery requests, answers, restarts and lost disks, with views of the DNS server that differ. */
 class Walk {
   readonly clock = manualClock()
   readonly random: Random

@@ -166,7 +166,7 @@ describe('PeerIdentities', () => {
     for (let start = 4; start <= 103; start++) {
       const identity = backup.open()
       expect(identity.incarnation).toBe(start)
-      // However many starts it shows, and also to a peer that remembers the start from a file.
+      // The backup is refused however many starts it advertises, also by a peer that remembers the start from a file.
       for (const earlier of [identity.earlier, identity.earlier.slice(-32), []]) {
         expect(identities.admit('b', { ...identity, earlier }, 1e9, false).is).toBe('refused')
       }
@@ -193,7 +193,7 @@ describe('a start that is too old for the list in a handshake', () => {
     { peer, storageId, incarnation, run },
   ]
 
-  it('is requested by the hello, and shown in the next one', () => {
+  it('is requested by the hello, and advertised in the next one', () => {
     const [ours, theirs] = [new Folder(), new Folder()]
     const [a, b] = [ours.open(), theirs.open()]
     const one = new Process('a', ours.openTimes(1000), remembering('b', b))
@@ -203,7 +203,7 @@ describe('a start that is too old for the list in a handshake', () => {
     expect(one.dials(other)).toBe(true)
   })
 
-  it('is not shown by a restored directory, which stays refused', () => {
+  it('is not advertised by a restored directory, which stays refused', () => {
     const folder = new Folder()
     const backup = folder.copy()
     const remembered = remembering('b', folder.open())
@@ -218,7 +218,7 @@ describe('a start that is too old for the list in a handshake', () => {
     }
   })
 
-  it('is shown to no other peer, and fits a hello with the newest 32', () => {
+  it('is advertised to no other peer, and fits a hello with the newest 32', () => {
     const folder = new Folder()
     folder.openTimes(99)
     const starts = new AdvertisedStarts(folder.open())
@@ -228,7 +228,7 @@ describe('a start that is too old for the list in a handshake', () => {
     starts.asked('a', 5)
     expect(numbers('a')).toEqual([5, ...newest])
     expect(numbers('c')).toEqual(newest)
-    // Requesting a start that never happened, or one that is shown anyway, adds nothing.
+    // Requesting a start that never happened, or one that is advertised anyway, adds nothing.
     for (const seen of [0, 100, 1e6, 99, null]) {
       starts.asked('a', seen)
       expect(numbers('a')).toEqual(newest)

@@ -28,7 +28,7 @@ interface Known extends Start {
   readonly storageId: string
   /** Undefined if nothing has been received since this process started. */
   heardAtMs: number | undefined
-  /** The starts that came before this one. Empty until the peer has shown them to this process. */
+  /** The starts that came before this one. Empty until the peer has advertised them to this process. */
   earlier: readonly Start[]
   /** When a handshake of one of those starts first arrived after this one's. */
   overtakenAtMs?: number

@@ -121,7 +121,7 @@ describe('the hello of a peer', () => {
     expect(answerOf(false).message).not.toContain('?cluster=')
   })
 
-  it('of an unknown id is read by a peer without data if it shows a member, because the list may be old', () => {
+  it('of an unknown id is read by a peer without data if it advertises a member, because the list may be old', () => {
     const isReadBy = (
       isMember: boolean,
       generation: typeof originalGeneration | null,
@@ -165,7 +165,7 @@ describe('the hello of a peer', () => {
     },
   )
 
-  it('of a cluster with another name is told the names, because the peers may be the same', () => {
+  it('of a cluster with another name is refused with both names, because the peers may be the same', () => {
     const [frame] = framesOf(peerHelloFrame({ ...hello, cluster: 'eeabc8dd14184883' }))
     const greeting = readHello(frame!, { ...listener, cluster: 'shop~1f0c93ab' })
     expect(greeting).toMatchObject({

@@ -52,10 +52,11 @@ export interface PeerHello extends ProcessIdentity {
   readonly to: string
   readonly lane: Lane
   /**
-   * The incarnation at which the sender last saw the dialled peer, which must show that start. Null if it never has.
+   * The incarnation at which the sender last saw the dialled peer, which must advertise that start. Null if it never
+   * has.
    */
   readonly seen: number | null
-  /** Absent if the sender runs a version without foundings. */
+  /** Absent if the sender runs a version that predates generations. */
   readonly membership?: AdvertisedMembership
   /** Where a replica of a discovered cluster listens. A host such as 0.0.0.0 stands for the one that it dials from. */
   readonly address?: string
@@ -72,7 +73,7 @@ interface ClientHello {
   readonly question?: DiscoveryRequest
 }
 
-/** The question of a replica that looks for others. */
+/** What a replica sends in its hello while it searches for other replicas. */
 export interface DiscoveryRequest {
   /** The cluster that the replica proposes to bootstrap. */
   readonly proposal: ClusterPlan | null
@@ -92,11 +93,11 @@ interface StopAnnouncement {
 export interface Welcome extends ProcessIdentity {
   readonly peer: string
   readonly cluster: string
-  /** Absent in an answer to a client, and from a version without foundings. */
+  /** Absent in an answer to a client, and from a version that predates generations. */
   readonly membership?: AdvertisedMembership
-  /** Tells a client the current peers' addresses. Absent if the peers have not changed. */
+  /** The current peers' addresses, for a client. Absent if the peers have not changed. */
   readonly peers?: Readonly<Record<string, string>>
-  /** The answer to a question. Absent if the peer has a fixed list. */
+  /** The answer to a `DiscoveryRequest`. Absent if the peer has a fixed list. */
   readonly replica?: AdvertisedReplica
 }
 
@@ -179,7 +180,7 @@ export const discoveryHello = (request: DiscoveryRequest, speaks: EngineName = '
   type: 'client-hello',
   payload: clientHellos.encode({ protocol: PROTOCOL, engine: speaks, cluster: null, question: request }),
 })
-/** The answer to a question. */
+/** Encodes the answer to a `DiscoveryRequest`. */
 export const answerOf = (replica: AdvertisedReplica): Frame => {
   const { id: peer, cluster, storageId } = replica
   return welcomeOf({ peer, cluster, storageId, incarnation: 0, run: storageId, earlier: [], replica })

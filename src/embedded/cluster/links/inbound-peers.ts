@@ -36,7 +36,7 @@ export interface InboundPeersOptions extends ProcessIdentity {
   readonly remember?: ((record: PeerRecord) => void) | undefined
   /** If absent, this peer takes part from the start. */
   readonly membership?: Membership | undefined
-  /** Set in a discovered cluster, whose replicas tell each other where they listen. */
+  /** Set in a discovered cluster, whose replicas advertise where they listen. */
   readonly discovery?: { readonly book: AddressBook; ownAddress(): string } | undefined
   /** Every peer's `host:port`, by id. It is read again for each connection. */
   readonly peers: Readonly<Record<string, string>>
@@ -48,7 +48,7 @@ export interface InboundPeersOptions extends ProcessIdentity {
 export interface InboundPeersDeps<ToPeer> {
   readonly wire: Pick<Wire<ToPeer, never, never>, 'engine' | 'peers'>
   readonly failures: LinkFailures
-  /** Process `run` of the peer has connected, or has shown a change. */
+  /** Called when process `run` of the peer has connected, or has advertised a change. */
   readonly seen: (peer: string, run: string) => void
   /** Undefined once this peer is closed. */
   readonly events: () => Pick<TransportEvents<ToPeer, never>, 'peerMessage'> | undefined
@@ -58,7 +58,7 @@ export class InboundPeers<ToPeer> {
   readonly #options: InboundPeersOptions
   readonly #deps: InboundPeersDeps<ToPeer>
   readonly #starts: AdvertisedStarts
-  /** The last process of each peer that reported a different founding. */
+  /** The last process of each peer that advertised a different generation. */
   readonly #otherRuns = new Map<string, string>()
   readonly #identities: PeerIdentities
   /** False if the members differ from those that this process was started with. */
@@ -123,7 +123,7 @@ export class InboundPeers<ToPeer> {
   accept(hello: PeerHello, connection: Connection): ErrorReply | undefined {
     const { from, lane } = hello
     const { self, membership, peers } = this.#options
-    // A member that is not in the list of a blank peer shows its address, which its certificate must name.
+    // A member that is not in the list of a blank peer advertises its address, which its certificate must name.
     const unknownPeer = unknownPeerProblem(
       connection.identity,
       from,
@@ -147,7 +147,7 @@ export class InboundPeers<ToPeer> {
       return unavailableReply(self, membership.isShutOut ? membership.problem : waits)
     }
     const rejection = this.#admit(from, hello, false)
-    // A refusal carries no founding, so dial back with a hello, which shows this peer's founding to the other one.
+    // A refusal carries no generation, so dial back: the hello advertises this peer's generation to the other one.
     if (wasBlank ? isNew : this.#isNewOfOtherGeneration(hello)) this.#deps.seen(from, hello.run)
     if (wasBlank) return unavailableReply(self, membership.problem)
     if (rejection === RESTARTED) return unavailableReply(self, rejection)
@@ -165,8 +165,8 @@ export class InboundPeers<ToPeer> {
   }
 
   /**
-   * Whether a process has another founding. True only once per process, so that a stray one cannot keep breaking the
-   * link to the real peer.
+   * Whether a process belongs to another generation. True only once per process, so that a stray one cannot keep
+   * breaking the link to the real peer.
    */
   #isNewOfOtherGeneration({ from, run, membership }: PeerHello): boolean {
     const other = membership?.founding?.id

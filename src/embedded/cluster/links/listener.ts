@@ -1,6 +1,6 @@
 /**
- * Accepts connections, reads their hello, and passes them on as connections of peers or clients. Until its hello, a
- * connection is a "stranger". Strangers are disconnected after eight seconds, and can never crowd out peers.
+ * Accepts connections, reads their hello, and passes them on as connections of peers or clients. A connection is
+ * pending until its hello arrives. Pending connections are closed after eight seconds, and can never crowd out peers.
  */
 import type { Clock } from '../../../seams/clock.ts'
 import type { Connection, ConnectionEvents, Connector, Listening, Role } from '../../../seams/connector.ts'
@@ -12,7 +12,7 @@ import { answerOf, readHello, rejectOf, type PeerHello, type DiscoveryRequest } 
 import { setHandshakeTimer, HELLO_TIMEOUT_MS } from './handshake-timeout.ts'
 import type { Listener as Greeter, Rival } from '../wire/refusals.ts'
 
-/** Above this number, the stranger that has waited longest is disconnected. */
+/** Above this number, the connection that has waited longest for its hello is closed. */
 const MAX_PENDING_CONNECTIONS = 256
 
 const isOrder = (request: DiscoveryRequest | undefined): boolean =>
@@ -28,8 +28,8 @@ export interface ListenerEvents {
   peer(hello: PeerHello, connection: Connection): ErrorReply | undefined
   client(connection: Connection, role: Role): ErrorReply | undefined
   /**
-   * Answers a replica that looks for others. If absent, the replica is served as a client, which shows that this peer
-   * has a fixed list.
+   * Answers discovery requests. If absent, the requesting replica is served as a client, from which it learns that this
+   * peer has a fixed list.
    */
   readonly asked?: DiscoveryHandler | undefined
   /** Called when an operator declares that the missing peers of a fixed list will never return. */
@@ -93,7 +93,7 @@ export class PeerListener {
     let error: ErrorReply | undefined
     const pending: ConnectionEvents = {
       frame: (frame) => {
-        // Decode first, so that an invalid hello closes the connection while it still counts as a stranger.
+        // Decode first, so that an invalid hello closes the connection while it still counts as pending.
         const greeting = readHello(frame, greeter)
         leave()
         const { identity } = connection

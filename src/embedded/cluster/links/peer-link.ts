@@ -58,7 +58,7 @@ interface Lanes {
 
 const unreachable = (reason: string): Problem => ({ kind: 'unreachable', reason })
 
-/** The process at the other end of a handshake has a successor. This passes by itself, so nobody is told. */
+/** The process at the other end of a handshake has a successor. This resolves itself, so it is not reported. */
 export const RESTARTED = unreachable('the peer restarted')
 
 export class PeerLink {

@@ -1,12 +1,12 @@
 /**
- * The starts of its directory that a peer shows in handshakes. Other peers check that the directory continues from the
- * start that they remember. A handshake has room for the newest starts, which nearly always include that one. A peer
- * that remembers an older start requests it in its own hello. Any start can thus be shown, and no peer is admitted
- * without doing so.
+ * The starts of its directory that a peer advertises in handshakes. Other peers check that the directory continues from
+ * the start that they remember. A handshake holds only the newest starts, which nearly always include that one. A peer
+ * that remembers an older start requests it in its own hello. A peer can thus advertise any of its starts, and is not
+ * admitted until it has advertised the remembered one.
  */
 import type { ProcessIdentity, Start } from '../../../seams/storage.ts'
 
-/** How many recent starts are shown. Together with the requested one, they fill the list in the handshake. */
+/** How many recent starts are advertised. Together with the requested one, they fill the list in the handshake. */
 const NEWEST = 32
 
 export class AdvertisedStarts {
@@ -25,7 +25,7 @@ export class AdvertisedStarts {
     else this.#asked.set(peer, start)
   }
 
-  /** Returns the identity to show to `peer`, which is null for a client, because clients check nothing. */
+  /** Returns the identity to advertise to `peer`, which is null for a client, because clients check nothing. */
   advertisedTo(peer: string | null): ProcessIdentity {
     if (peer === null) return { ...this.#identity, earlier: [] }
     const newest = this.#identity.earlier.slice(-NEWEST)

@@ -24,7 +24,7 @@ const SILENCE_CHECK_MS = 1000
 const DEFAULT_MAX_CLIENTS = 10_000
 
 export interface PeerTransportOptions extends InboundPeersOptions {
-  /** Answers replicas that look for each other. Not set if the list of peers is fixed. */
+  /** Answers the discovery requests of other replicas. Not set if the list of peers is fixed. */
   readonly asked?: DiscoveryHandler | undefined
   /** Whether this other id may be that of our cluster, whose list of peers has grown. */
   readonly mayBeOwn?: ((cluster: string) => boolean) | undefined

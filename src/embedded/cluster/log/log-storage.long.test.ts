@@ -337,7 +337,7 @@ describe('logStorage', () => {
     expect(existsSync(join(dataDir, 'log.new'))).toBe(false)
   })
 
-  it('distinguishes two copies of one directory only by the run of their start, which the handshake shows', async () => {
+  it('distinguishes two copies of one directory only by the run of their start, which the handshake advertises', async () => {
     const dataDir = freshFolder()
     const copy = freshFolder()
     await storageIn(dataDir).open()
@@ -413,7 +413,7 @@ describe('compact', () => {
     expect(again.earlier).toHaveLength(2)
   })
 
-  it('keeps the old log in use if there is no room for a new one', async () => {
+  it('keeps the old log in use if there is no space for a new one', async () => {
     const dataDir = freshFolder()
     const storage = storageIn(dataDir)
     await storage.open()

@@ -36,7 +36,10 @@ export class Compaction<Record> {
     this.#records.push(record)
   }
 
-  /** Called at the end of every turn, when all earlier records have been given to the disk, which writes in order. */
+  /**
+   * Called at the end of every event batch, when all earlier records have been given to the disk, which writes in
+   * order.
+   */
   compactIfLong(): void {
     const host = this.#host
     const { storage } = host

@@ -1,24 +1,24 @@
-/** Chooses the lane for each message of a turn. */
+/** Chooses the lane for each message that one event batch sends. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Lane } from '../../../seams/transport.ts'
 
 /**
- * How many messages per turn and peer use the urgent lane. A turn about thousands of elections produces far more, and a
- * full urgent lane closes the connection, because it looks as if the peer had stopped reading.
+ * How many messages per event batch and peer use the urgent lane. A batch that concerns thousands of elections produces
+ * far more, and a full urgent lane closes the connection, because it looks as if the peer had stopped reading.
  */
 const urgentAtOnce = 4
 
 export class Lanes {
   readonly #messages = new Map<PeerId, number>()
 
-  /** The lane for the next message to this peer. Messages of one turn never overtake each other. */
+  /** The lane for the next message to this peer. Messages of one event batch never overtake each other. */
   next(to: PeerId): Lane {
     const messages = (this.#messages.get(to) ?? 0) + 1
     this.#messages.set(to, messages)
     return messages > urgentAtOnce ? 'bulk' : 'urgent'
   }
 
-  /** Called at the end of a turn. */
+  /** Called at the end of each event batch. */
   settle(): void {
     this.#messages.clear()
   }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { carriedAtOnce } from './core.ts'
 import { MessageBatcher } from './message-batcher.ts'
 
-test('a turn about thousands of elections is sent in as few messages as possible', () => {
+test('an event batch about thousands of elections sends as few messages as possible', () => {
   const sent: { readonly to: string; readonly letters: readonly number[] }[] = []
   const bag = new MessageBatcher<number>((to, _, letters) => sent.push({ to, letters }))
   const output = Array.from({ length: 10_000 }, (_, letter) => letter)

@@ -1,4 +1,4 @@
-/** Collects the messages of one turn, and sends as few as possible to each session. */
+/** Collects the messages of one event batch, and sends as few as possible to each session. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionKey } from '../../protocols/support/types.ts'
 import { carriedAtOnce } from './core.ts'

@@ -1,5 +1,5 @@
 /**
- * How a peer without data takes part in the founding, or bootstrap, of a cluster (see `membership.ts`). Such a peer may
+ * How a peer without data takes part in the bootstrap of a cluster (see `membership.ts`). Such a peer may
  * have forgotten a vote, so it follows these rules:
  *
  * 1. It waits until every lease that it may have supported has expired, and until members have had time to connect. A
@@ -286,7 +286,7 @@ export class BlankMembership {
     this.#events.join(generation, replaces)
   }
 
-  /** Proposes a founding if enough peers are ready, and this one has the lowest id among them. */
+  /** Proposes a new generation if enough peers are ready, and this one has the lowest id among them. */
   bootstrap(): void {
     const { self, storageId, clock, random, bounds } = this.#options
     if (this.#isJoining || this.#seen.hasOldVersion) return

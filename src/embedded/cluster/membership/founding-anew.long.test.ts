@@ -190,7 +190,7 @@ class Walk {
     return present.length >= majoritySize(this.#votersOf(cluster).length)
   }
 
-  /** A new cluster begins with the first peers, whether or not they took part in its founding. */
+  /** A new cluster begins with the first peers, whether or not they took part in its bootstrap. */
   #votersOf(cluster: string): readonly string[] {
     const counted = this.#clusters.get(cluster)?.keys() ?? []
     return [...new Set([...(cluster === 'old' ? [] : first), ...counted])]

@@ -33,9 +33,9 @@ export interface MembershipOptions extends BootstrapOptions {
 }
 
 export interface MembershipEvents {
-  /** Write the founding to the disk, and then call `joined`. */
+  /** Write the generation to the disk, and then call `joined`. */
   join(generation: ClusterGeneration, replaces: boolean): void
-  /** Show the changed handshake to the other peers at once. */
+  /** Advertise the changed membership to the other peers at once. */
   show(): void
   /** Forget everything, and begin as a peer without data. */
   reinitialize(reason: string): void

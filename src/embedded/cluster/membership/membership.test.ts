@@ -163,7 +163,7 @@ describe('Membership', () => {
     expect(list.peers.get('a')?.founding?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
   })
 
-  it('begins within a day, and with tokens left, whatever a stranger claims in the name of a peer', () => {
+  it('begins within a day, and with tokens left, whatever an impostor claims in the name of a peer', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b', 'c']) list.start(id)
     const claims = { highestToken: Number.MAX_SAFE_INTEGER, longestLeaseMs: Number.MAX_VALUE }
@@ -410,14 +410,14 @@ describe('Membership', () => {
     expect([b.isShutOut, b.problem.reason]).toEqual([false, expect.stringContaining('run `mandate recover`')])
   })
 
-  it('names the version of a peer that knows no foundings', () => {
+  it('names the version of a peer that predates generations', () => {
     const a = new List('a', 'b', 'c').start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
     expect(a.met('c', { storageId: 'c' }, { known: undefined, isLive: false, letsIn: false })).toMatch(
       /upgrade it$/,
     )
   })
 
-  it('is behind a member of its founding that knows a later change, and not behind one that was removed', () => {
+  it('is behind a member of its generation that knows a later change, and not behind one that was removed', () => {
     const generation = { id: 'first', tokenFloor: 1, members: {} }
     const a = new List('a').start('a', { founding: generation }, { changedAt: () => ({ term: 2, index: 9 }) })
     const isBehind = (term: number, index: number, id = generation.id): boolean =>
@@ -431,7 +431,7 @@ describe('Membership', () => {
     ]).not.toContain(true)
   })
 
-  it('members of two foundings reinitialize if neither has a majority', () => {
+  it('members of two generations reinitialize if neither has a majority', () => {
     const list = new List('a', 'b', 'c')
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
     list.start('b', { founding: { id: 'second', tokenFloor: 1, members: {} } })
@@ -614,7 +614,7 @@ describe('Membership', () => {
     },
   )
 
-  it('a later founding that names the same directories does not end the cluster with the majority', () => {
+  it('a later generation that names the same directories does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
     for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })
@@ -624,7 +624,7 @@ describe('Membership', () => {
     expect(new Set(list.startedOver)).toEqual(new Set(['c']))
   })
 
-  it('nobody bootstraps or reinitializes while a peer runs a version without foundings', () => {
+  it('nobody bootstraps or reinitializes while a peer runs a version that predates generations', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['a', 'b']) list.start(id)
     const old = { known: undefined, isLive: false, letsIn: false }

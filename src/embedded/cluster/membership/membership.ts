@@ -1,9 +1,9 @@
 /**
  * Decides whether this peer may vote. Peers that have lost their data must not elect a second leader while the first is
- * alive. Every cluster therefore begins with a founding, or bootstrap, and a peer without data is blank until it takes
- * part in one (`blank-membership.ts`). `src/embedded/cluster/membership/README.md` explains the rules.
+ * alive. Every cluster therefore begins with a bootstrap, which starts a new generation, and a peer without data is
+ * blank until it joins one (`blank-membership.ts`). `src/embedded/cluster/membership/README.md` explains the rules.
  *
- * 1. Only peers of the same founding work together. A data directory takes part in just one founding, once.
+ * 1. Only peers of the same generation work together. A data directory joins just one generation, once.
  * 2. If the members know a blank peer, an engine that can replace members admits it immediately (`letsReplace`).
  *    Otherwise the members become blank too, and all bootstrap a new cluster together, at most once a minute.
  * 3. Members become blank immediately if so many others are lost that they can never form a majority again. If they
@@ -64,7 +64,7 @@ export class Membership {
     return this.#generation
   }
 
-  /** Whether every other voter has been seen, and all of them run a version with foundings. */
+  /** Whether every other voter has been seen, and all of them run a version that supports generations. */
   get allAreNew(): boolean {
     const { self } = this.#options
     return this.#voters.every((peer) => peer === self || this.#seen.get(peer)?.isOldVersion === false)
@@ -148,7 +148,7 @@ export class Membership {
   }
 
   /**
-   * Returns true if the peer without data may take part without another founding, although its id is a member's. See
+   * Returns true if the peer without data may take part without a new bootstrap, although its id is a member's. See
    * `met` for the last argument.
    */
   letsReplace(
@@ -244,7 +244,7 @@ export class Membership {
       this.#reinitialize(reason, this.#isNamedVoter)
       return reason
     }
-    // This peer keeps its founding until the other one has seen it.
+    // This peer stays in its generation until the other one has seen it.
     if (supersedes(mine, seen.founding) && !seen.isOldVersion) return `peer '${peer}' ${EARLIER_FOLDER}`
     const known = remembered ?? mine.members[peer]
     const isKnown = known === seen.storageId
@@ -270,7 +270,7 @@ export class Membership {
     return waitsSince !== undefined && at - waitsSince >= STUCK_MS
   }
 
-  /** Without a majority, members accept no peer, and cannot learn whether another founding has a majority. */
+  /** Without a majority, members accept no peer, and cannot learn whether another generation has a majority. */
   #keepsWaiting({ founding: generation, isReady }: AdvertisedMembership): boolean {
     const mine = this.#generation
     if (mine === null || (generation === null ? !isReady : generation.id === mine.id)) return false

@@ -5,7 +5,7 @@ import { credible, advertisedByOldVersion, type AdvertisedMembership } from '../
 
 export interface AdvertisedPeer {
   readonly storageId: string
-  /** Absent if the peer runs a version without foundings. */
+  /** Absent if the peer runs a version that predates generations. */
   readonly membership?: AdvertisedMembership
 }
 
@@ -65,12 +65,12 @@ export class SeenPeers {
     return this.recent.some(([, { founding: generation }]) => generation !== null)
   }
 
-  /** True if a peer ran a version without foundings when it last connected. */
+  /** True if a peer ran a version that predates generations when it last connected. */
   get sawOldVersion(): boolean {
     return [...this.#all.values()].some(({ isOldVersion }) => isOldVersion)
   }
 
-  /** Whether a current peer runs a version without foundings, and so cannot take part in one. */
+  /** Whether a current peer runs a version that predates generations, and so cannot take part in a bootstrap. */
   get hasOldVersion(): boolean {
     const recent = new Set(this.recent.map(([peer]) => peer))
     return [...this.#all].some(
@@ -78,7 +78,7 @@ export class SeenPeers {
     )
   }
 
-  /** True if the peer shows something new. */
+  /** True if the peer advertises something new. */
   isNew(peer: PeerId, { storageId, membership }: AdvertisedPeer): boolean {
     const seen = this.#all.get(peer)
     return (

@@ -1,6 +1,6 @@
 /**
- * Writes records before their effects are visible. It collects the records of one turn in one write, and delays each
- * message until the records that it waits for are durable. Each core numbers its own records.
+ * Writes records before their effects are visible. It collects the records of one event batch in one write, and delays
+ * each message until the records that it waits for are durable. Each core numbers its own records.
  */
 import type { Clock } from '../../../seams/clock.ts'
 import type { Storage } from '../../../seams/storage.ts'
@@ -51,7 +51,7 @@ export class DiskQueue<Record> {
   readonly #storage: Storage<Record>
   readonly #clock: Clock
   readonly #events: DiskQueueEvents
-  /** Runs a task inside a turn of the peer. */
+  /** Runs a task on the peer's event queue. */
   readonly #enqueue: (task: () => void) => void
   readonly #cores: { readonly [core in CoreName]: CoreState } = {
     raft: { durable: 0, pending: null, gates: [] },
@@ -89,7 +89,7 @@ export class DiskQueue<Record> {
 
   /**
    * Calls `done` when the records are durable, and the messages that wait for them were sent. If this core writes again
-   * in the same turn, only the last `done` is called.
+   * in the same event batch, only the last `done` is called.
    */
   write(core: CoreName, sequence: number, records: readonly Record[], done?: () => void): void {
     for (const record of records) this.#batch.push(record)
@@ -108,7 +108,7 @@ export class DiskQueue<Record> {
     else if (!this.#failed) state.gates.push({ after, release })
   }
 
-  /** Writes everything since the last call. Called at the end of each turn. */
+  /** Writes everything since the last call. Called at the end of each event batch. */
   flush(): void {
     this.#recordHang()
     if (this.#batch.length === 0 || this.#failed) return

@@ -1,6 +1,6 @@
 /**
- * The peer of one process, for every engine. It opens the data directory, runs turns, disk, timers, links and clients,
- * and closes all of them after a failure. The engine decides everything else.
+ * The peer of one process, for every engine. It opens the data directory, runs the event queue, disk, timers, links and
+ * clients, and closes all of them after a failure. The engine decides everything else.
  */
 import { MandateError } from '../../../errors.ts'
 import type { Recovered } from '../../../seams/storage.ts'
@@ -138,7 +138,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     else this.#engine.started?.()
   }
 
-  /** Waits until this blank peer is ready to bootstrap a cluster, and then tells the other peers immediately. */
+  /** Waits until this blank peer is ready to bootstrap a cluster, and then reconnects to advertise that immediately. */
   #bootstrapWhenReady(wasReady = false): void {
     const { membership, timers, transport } = this.#runtime
     if (membership === undefined || membership.founding !== null) return
@@ -146,7 +146,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     if (readyInMs > 0)
       return timers.set('ready', Math.min(readyInMs, CHECK_MS), () => this.#bootstrapWhenReady())
     if (!wasReady) transport.reconnect?.()
-    // Keep polling, because a founding may still be waiting for others, and a lone peer gets no handshake to trigger
+    // Keep polling, because the bootstrap may still be waiting for others, and a lone peer gets no handshake to trigger
     // it.
     timers.set('ready', CHECK_MS, () => this.#bootstrapWhenReady(true))
     membership.blank.bootstrap()
@@ -204,7 +204,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     this.#renew(left)
   }
 
-  /** Begins another life with an empty directory. */
+  /** Ends the current `PeerRuntime`, and starts a new one with an empty directory. */
   #renew(left: LeftCluster | null): void {
     const { storage } = this.#options
     const { transport, timers } = this.#runtime
@@ -233,9 +233,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     this.#runtime.membership?.blank.expectLease(leaseMs)
   }
 
-  /**
-   * Like `attach`, for callers that can change peers. They are told that the link is up when this peer has a cluster.
-   */
+  /** Like `attach`, for callers that can change peers. Their link is reported as up once this peer has a cluster. */
   connect(events: GatewayLinkEvents<ToHolder>): GatewayLink<FromHolder> {
     const link = this.attach(events)
     const beats = (): boolean => this.#engine?.beats === true
@@ -334,7 +332,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     this.#stop().catch((cause: unknown) => report({ during: 'closing the peer', error: cause }))
     this.#engine?.failed?.()
     const stopped = stoppedError(error)
-    // In a turn of its own, because the current call may be inside a turn.
+    // Notify the holders later, because the current call may be inside an event batch.
     this.#soon(() => this.#holders.gone(stopped, true))
   }
 
@@ -343,7 +341,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
     else this.#options.soon(task)
   }
 
-  /** Returns true if there is more to do before the turn may end. */
+  /** Returns true if there is more to do before the event batch may end. */
   #settle(): boolean {
     if (this.#engine === null) return false
     if (this.#engine.settle()) return true

@@ -9,7 +9,7 @@ interface EngineHostDeps extends Pick<EngineHost<never, never>, 'memos' | 'beatH
   /** Whether this peer has bootstrapped or joined the cluster in this process. */
   readonly isNew: boolean
   isStopped(): boolean
-  /** Called in a turn. */
+  /** Called inside an event batch. */
   reinitialize(reason: string): void
 }
 

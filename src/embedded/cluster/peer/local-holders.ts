@@ -13,10 +13,10 @@ export interface HoldersOptions<FromHolder, ToHolder> {
 
 export interface LocalHolders<FromHolder, ToHolder> {
   attach(holder: LocalHolder<ToHolder>): LocalLink<FromHolder>
-  /** Called between turns. */
+  /** Called between event batches. */
   up(): void
   beat(): void
-  /** Called outside of a turn. If `isFinal` is set, nothing is delivered afterwards. */
+  /** Called outside of an event batch. If `isFinal` is set, nothing is delivered afterwards. */
   gone(error: MandateError, isFinal: boolean): void
 }
 

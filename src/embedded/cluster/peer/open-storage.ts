@@ -1,5 +1,6 @@
 /**
- * Opens the data directory of a peer. The peer does not listen before that, so only its own report can tell of a hang.
+ * Opens the data directory of a peer. The peer does not listen before that, so a hang goes unnoticed unless the peer
+ * reports it itself.
  */
 import { MandateError } from '../../../errors.ts'
 import type { Clock } from '../../../seams/clock.ts'

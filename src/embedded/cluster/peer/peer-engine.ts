@@ -24,15 +24,15 @@ export interface Link<ToHolder> {
 
 /** The other end of a link in this process. */
 export interface LocalHolder<ToHolder> {
-  /** Called between turns, never inside `send`. */
+  /** Called between event batches, never inside `send`. */
   message(message: ToHolder): void
   /** Called when the peer has become part of a cluster, and answers from now on. */
   up?(): void
   /** Called when the peer has stopped because of an error, or is reinitializing. In the latter case `up` may follow. */
   gone?(error: MandateError): void
   /**
-   * Called between turns, about once per heartbeat. Messages that are sent now share a turn and frames with those of
-   * the peer.
+   * Called between event batches, about once per heartbeat. Messages that are sent now share a batch and frames with
+   * the peer's own.
    */
   beat?(): void
 }
@@ -50,7 +50,7 @@ export interface HolderGateway<FromHolder, ToHolder> {
   detached(link: Link<ToHolder>): void
 }
 
-/** Answers questions about the members of a cluster, which may change. */
+/** An engine's view of the members of its cluster, which may change. */
 export interface EngineMembers {
   /** The voters of the newest membership. */
   configuration(): Configuration
@@ -63,7 +63,7 @@ export interface EngineMembers {
   /** Whether a majority of the voters might not be a majority of the original peers. */
   mayHaveOtherVoters(): boolean
   /**
-   * Whether a peer without data may take part without a new founding, although it may be a member that lost its data
+   * Whether a peer without data may take part without a new bootstrap, although it may be a member that lost its data
    * directory. `isKnown` means that this peer remembers an earlier directory of it.
    */
   canReplace(isKnown: boolean): boolean
@@ -79,7 +79,7 @@ export interface EngineMembers {
   isOutdated(peer: PeerId, storageId: string): boolean
 }
 
-/** The work of an engine at one peer. Calls about other peers, holders and the disk come inside a turn. */
+/** The work of an engine at one peer. Calls about other peers, holders and the disk come inside an event batch. */
 export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   readonly gateway: HolderGateway<FromHolder, ToHolder>
   /** If absent, all peers vote, and they never change. */
@@ -89,7 +89,7 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
    * keepalives.
    */
   readonly beats: boolean
-  /** The links have started. No turn has run yet. */
+  /** The links have started. No event batch has run yet. */
   started?(): void
   /** If the peer has restarted, its incarnations up to `gone` have ended. Otherwise `gone` is null. */
   peerUp(peer: PeerId, gone: number | null): void
@@ -99,9 +99,9 @@ export interface PeerEngine<ToPeer, FromHolder, ToHolder> {
   fromPeer(from: PeerId, message: ToPeer, storageId?: string): void
   /** Returns the reply that refuses a client's message, or undefined to pass the message to the gateway. */
   refusal?(message: FromHolder): ToHolder | undefined
-  /** Called after each task of a turn. */
+  /** Called after each task of an event batch. */
   afterTask?(): void
-  /** The end of a turn, before the disk writes. Returns true if there is more to do first. */
+  /** Called at the end of an event batch, before the disk write. Returns true if there is more to do first. */
   settle(): boolean
   /** Called after the write to the disk has begun. */
   settled?(): void
@@ -151,9 +151,9 @@ export interface EngineHost<ToPeer, ToHolder> {
   readonly timers: NamedTimers
   readonly disk: DiskQueue<LogRecord>
   readonly stopped: boolean
-  /** Runs the task separately, in this turn or in the next one. */
+  /** Runs the task separately, in this event batch or in the next one. */
   enqueue(task: () => void): void
-  /** Between turns, tells every holder in this process that a heartbeat is due. */
+  /** Notifies every holder in this process, between event batches, that a heartbeat is due. */
   beatHolders(): void
   /**
    * Replaces the peers, given as addresses by id. This process's own list takes precedence, because it may be newer.

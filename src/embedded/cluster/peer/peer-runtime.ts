@@ -1,4 +1,4 @@
-/** A peer's state for as long as it keeps one data directory. A peer that reinitializes begins a new life. */
+/** A peer's state for as long as it keeps one data directory. A peer that reinitializes starts a new runtime. */
 import { MandateError } from '../../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { SessionHost } from '../../protocols/registry/types.ts'
@@ -30,7 +30,7 @@ export interface PeerRuntime<ToPeer, FromHolder, ToHolder> {
   /** Whether this peer has lost an earlier data directory that took part in the cluster. */
   replaces: boolean
   isOver: boolean
-  /** Queues a task, unless this life is over. */
+  /** Queues a task, unless this runtime has ended. */
   enqueue(task: () => void): void
 }
 

@@ -34,7 +34,7 @@ export class NamedTimers {
 
   /**
    * Sets a timer whose expiry suspects another process. After a stall, timers fire before pending frames are read, so
-   * this one waits for them. `fire` is told how late this process was.
+   * this one waits for them. The argument of `fire` is how late this process was.
    */
   setAccusation(name: string, delayMs: number, fire: (lateMs: number) => void): void {
     this.#set(name, delayMs, fire, true)

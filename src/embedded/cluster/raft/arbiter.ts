@@ -2,7 +2,7 @@
  * The arbiter runs on the Raft leader. It admits sessions, grants vacant elections to live waiters, asks the voters to
  * withdraw from silent sessions, and proposes their expiry once a majority has. It decides on `ahead`, which is the
  * registry as it will be once the leader's whole log is applied, so that a grant can directly follow the release that
- * made room for it.
+ * vacated the election.
  *
  * Its proposals are not trusted: the state machine checks each command's preconditions again when it applies it.
  */
@@ -47,7 +47,7 @@ export interface ArbiterHost {
   lastHeardMs(session: SessionKey): number | null
   /** Whether there is evidence that the session's process is dead. */
   isDead(host: SessionHost | null): boolean
-  /** The error for new campaigns if the log is full, or null if there is room. */
+  /** The error for new campaigns while the log is full, and otherwise null. */
   refusal(): ErrorReply | null
   propose(commands: readonly Command[]): void
   askForWithdrawal(session: SessionKey, epoch: number): void

@@ -43,7 +43,10 @@ export class Compaction {
     this.#notBeforeIndex = lastIndex(host.raft.raft.log)
   }
 
-  /** Called at the end of every turn, when all earlier records have been given to the disk, which writes in order. */
+  /**
+   * Called at the end of every event batch, when all earlier records have been given to the disk, which writes in
+   * order.
+   */
   compactIfLong(appliedIndex: number): void {
     const { storage, raft } = this.#host
     if (appliedIndex < this.#notBeforeIndex || this.#isCompacting || !this.#isLong) return

@@ -32,7 +32,7 @@ export class CrowdBatches {
     return sessions.size > CROWD_SESSIONS && sessions.get(session)?.holds.size === 0
   }
 
-  /** Runs the task in one turn with all others of its batch. */
+  /** Delays the task until its batch is due. All tasks of the batch then run as one task of the peer's event queue. */
   add(task: () => void): void {
     const { timers, enqueue } = this.#host
     if (this.#tasks.push(task) > 1) return

@@ -7,7 +7,7 @@ import type { NamedTimers } from '../peer/timers.ts'
 
 /**
  * The leader's interval as a fraction of the configured one. Its heartbeat thus arrives just before any peer's own
- * timer would fire, and triggers keepalives, answers and periodic work, which then share turns and frames.
+ * timer would fire, and triggers keepalives, answers and periodic work, which then share event batches and frames.
  */
 export const LEADER_INTERVAL_FACTOR = 15 / 16
 
@@ -15,7 +15,7 @@ interface ScheduleOptions {
   readonly clock: Clock
   readonly timers: NamedTimers
   readonly heartbeatMs: number
-  /** Runs a task in a turn. */
+  /** Runs a task on the peer's event queue. */
   enqueue(task: () => void): void
 }
 

@@ -16,7 +16,7 @@ export class LogLimit {
     this.#options = options
   }
 
-  /** The error for new campaigns if the log is full, or null if there is room. */
+  /** The error for new campaigns while the log is full, and otherwise null. */
   get refusal(): ErrorReply | null {
     const { storage, logBytesMax: max } = this.#options
     const bytes = storage.bytes()
@@ -31,7 +31,7 @@ export class LogLimit {
   warn(): void {
     const { storage, logBytesMax: max, report } = this.#options
     const bytes = storage.bytes()
-    // Return early, because this runs at the end of every turn.
+    // Return early, because this runs at the end of every event batch.
     if (bytes <= WARNINGS[0] * max) return
     const part = WARNINGS.findLast((each) => bytes > each * max) ?? 0
     if (part <= this.#warnedAt) return

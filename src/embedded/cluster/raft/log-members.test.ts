@@ -40,7 +40,7 @@ it.each<[string, Named, boolean, boolean]>([
 ])('%s', (_, named, showsPeers, mayHaveOtherVoters) => {
   const followed: unknown[] = []
   const members = membersAt(named, { followPeers: (now: unknown) => followed.push(now) })
-  // Only then are clients told of them.
+  // Clients are notified of the peers only in the cases that advertise them.
   expect(followed).toEqual(showsPeers ? [peers] : [])
   expect(members.movedPeers()).toEqual(showsPeers ? peers : undefined)
   expect(members.mayHaveOtherVoters()).toBe(mayHaveOtherVoters)

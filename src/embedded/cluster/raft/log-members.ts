@@ -1,4 +1,4 @@
-/** Follows the members as the Raft log names them, and answers questions about them. */
+/** Tracks the members that the Raft log names, and presents them to the peer as `EngineMembers`. */
 import type { Configuration, PeerId } from '../../protocols/quorum/types.ts'
 import { isJoining, isOtherDisk } from '../../protocols/raft/members.ts'
 import { membersOf } from '../../protocols/raft/state.ts'
@@ -62,7 +62,8 @@ export class LogMembers implements EngineMembers {
     const { host, members } = this.#deps
     const now = wanted ?? peers
     const others = members.all.filter((peer) => now[peer] === undefined)
-    // After a reinitialization this process may already know an added peer, but its clients still need to be told.
+    // After a reinitialization this process may already know an added peer, but its clients still need to be notified
+    // of it.
     if (others.length === 0 && this.movedPeers() === undefined) return
     host.followPeers?.({ ...Object.fromEntries(others.map((peer) => [peer, peers[peer] ?? ''])), ...now })
   }
@@ -94,7 +95,10 @@ export class LogMembers implements EngineMembers {
     return this.#named.voters.length < this.#deps.first.length
   }
 
-  /** Can be true even without a leader, because either one is elected soon or the majority is lost. */
+  /**
+   * Only a Raft leader can readmit a peer, but this does not check that there is one now. If the members still have a
+   * majority, they soon elect a leader. If they do not, they reinitialize the cluster anyway.
+   */
   canReplace(isKnown: boolean): boolean {
     const { members, returning } = this.#deps
     return !members.isJoining && returning.canReplace(isKnown)

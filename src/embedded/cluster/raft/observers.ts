@@ -13,7 +13,7 @@ interface Observer {
   readonly election: string
   /** `stale` means that the current state must be read before any change is sent. */
   state: 'stale' | 'following' | 'lost'
-  /** Whether the observer has been told that the state is unknown, so that it is told only once. */
+  /** Whether an unknown state has been reported to the observer, so that the report is not repeated. */
   hasReportedUnknown: boolean
 }
 

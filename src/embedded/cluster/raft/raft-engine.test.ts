@@ -660,7 +660,8 @@ async function holderOn(
 }
 
 /**
- * Makes a peer's clock fail after `max` readings, so that an endless turn stops that peer instead of hanging the run.
+ * Makes a peer's clock fail after `max` readings, so that an endless event batch stops that peer instead of hanging the
+ * run.
  */
 function failAfterReadings(id: string, max: number): void {
   const clock = world.clockOf(id)

@@ -1,6 +1,6 @@
 /**
  * Raft at one peer: runs the pure cores (Raft, the voter, the registry) and executes their effects. The peer around it
- * (`embedded-peer.ts`) owns turns, disk and links.
+ * (`embedded-peer.ts`) owns the event queue, disk and links.
  *
  * `RaftRunner` and `VoterRunner` feed one core each, and `StateMachine` applies the log. `SessionGateway` serves
  * sessions, and `ClientService` all other clients. `LeaderDuties` are those of the Raft leader.
@@ -218,7 +218,8 @@ export class RaftEngine implements PeerEngine<PeerMessage, HolderMessage, Gatewa
 
   /** Grants vacant elections before everything that must be durable is written. */
   settle(): boolean {
-    // During a transfer Raft refuses proposals, so this would retry forever. The turn after the transfer grants.
+    // During a transfer Raft refuses proposals, so this would retry forever. Grants wait for the first event batch
+    // after the transfer.
     const { arbiter } = this.#duties
     if (arbiter !== null && this.#raft.acceptsProposals) {
       arbiter.grant(this.#now)

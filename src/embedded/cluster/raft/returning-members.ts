@@ -102,7 +102,7 @@ export class ReturningMembers {
     else this.#waiting.delete(peer)
   }
 
-  /** Takes the next step towards readmitting a waiting peer. Called in each turn of the leader. */
+  /** Takes the next step towards readmitting a waiting peer. The leader calls it in each event batch. */
   letIn(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
     const { raft } = this.#deps
     for (const [peer, { storageId, since }] of this.#waiting) {

@@ -1,6 +1,6 @@
 /**
- * Closes sessions, and tells each link that asked when the session has ended. That link need not be attached to the
- * session, because one process may be closing the session of a dead one.
+ * Closes sessions, and notifies each link that requested this once the session has ended. That link need not be
+ * attached to the session, because one process may be closing the session of a dead one.
  */
 import type { SessionKey } from '../../protocols/support/types.ts'
 import type { Registry } from '../../protocols/registry/registry.ts'
@@ -24,7 +24,7 @@ interface ClosingDuties {
   propose(session: SessionKey): void
   /** Calls `done` once the state of this peer is at least as new as every commit before the call. */
   read(done: (ok: boolean) => void): void
-  /** Tells all links of the session. */
+  /** Notifies all links of the session that it has ended. */
   ended(session: SessionKey, error: ErrorReply): void
 }
 
@@ -64,7 +64,7 @@ export class SessionClosings {
       if (links.delete(link) && links.size === 0) this.#links.delete(session)
   }
 
-  /** The session has ended. Returns the links that have to be told. */
+  /** The session has ended. Returns the links that have to be notified. */
   forget(session: SessionKey): ReadonlySet<Link> {
     const links = this.#links.get(session)
     this.#links.delete(session)

@@ -49,7 +49,7 @@ export class SessionGateway implements HolderGateway<HolderMessage, GatewayMessa
   readonly #duties: GatewayDuties
   readonly #options: Pick<PeerOptions, 'self' | 'cluster' | 'clock'>
   readonly #attached = new Map<SessionKey, Attached>()
-  /** Links that want a session closed although it is not attached to them. They are told when it is. */
+  /** Links that want a session closed although it is not attached to them. They are notified once it has ended. */
   readonly #closings: SessionClosings
 
   constructor(

@@ -3,7 +3,7 @@ import { hasMajorityWithout } from '../../protocols/quorum/majority.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Handover, RosterEntry } from '../../protocols/raft/types.ts'
 
-/** Members connect to each other, so their number is limited. Further replicas are clients until there is room. */
+/** Members connect to each other, so their number is limited. Further replicas are clients until a member leaves. */
 const STAYING_MAX = 20
 /** Includes members that are stopping. The roster has to fit into a handshake. */
 const MEMBERS_MAX = 32

@@ -97,7 +97,7 @@ export class RosterLeader {
     )
   }
 
-  /** The roster with the announced wishes, without the learners that are gone, and with the replicas that join. */
+  /** The roster with the announced settings, without the learners that are gone, and with the replicas that join. */
   #nextReplicas(healthOf: (peer: PeerId) => Health): {
     replicas: RosterEntry[]
     disks: Record<PeerId, string>

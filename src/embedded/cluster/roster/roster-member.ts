@@ -22,7 +22,7 @@ import type { RosterOptions, MemberStatus } from './roster-options.ts'
 
 /** How many maximum election timeouts a stopping replica waits for a leader. */
 const LEADERLESS_TIMEOUTS = 3
-/** Replicas that are waiting for room on the roster join within this time. */
+/** Replicas that are waiting for a place on the roster join within this time once one is free. */
 const CAPACITY_NOTICED_MS = 5000
 
 interface RosterMemberDeps {
@@ -46,7 +46,7 @@ export class RosterMember implements MemberStatus {
   #isDue = false
   #copy: { readonly handover: string; isDone: boolean } | undefined
   #ledAt: number
-  /** When the roster last had no room. */
+  /** When the roster was last full. */
   #fullAt = -Infinity
 
   constructor(options: Pick<PeerOptions, 'self' | 'peers' | 'clock' | 'timing'>, deps: RosterMemberDeps) {
@@ -196,7 +196,7 @@ export class RosterMember implements MemberStatus {
     this.#announce()
   }
 
-  /** Called at the end of each turn of the leader. */
+  /** The leader calls this at the end of each event batch. */
   lead(arbiter: Pick<Arbiter, 'silentSessions'>, now: number): void {
     if (this.#isDue) this.#isDue = this.#leading?.advance(() => arbiter.silentSessions(now), now) === true
   }

@@ -15,7 +15,7 @@ export interface RosterOptions {
   copyMemos(voters: readonly PeerId[]): Promise<boolean>
   /** Called once, when the peer has read its log. */
   attach(memberStatus: MemberStatus): void
-  /** Called inside a turn, when the log names other members. */
+  /** Called inside an event batch, when the log names other members. */
   changed(): void
 }
 
@@ -28,6 +28,6 @@ export interface MemberStatus {
   readonly isReleased: boolean
   /** Whether a stopping replica may exit, because it is released or because waiting would not help the cluster. */
   readonly mayExit: boolean
-  /** Tells the leader immediately that the wish has changed. */
+  /** Notifies the leader immediately that this replica's settings have changed. */
   announce(): void
 }

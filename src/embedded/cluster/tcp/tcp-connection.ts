@@ -1,7 +1,7 @@
 /**
- * One end of a framed connection. All frames of a turn are written together at its end. Bytes that the kernel does not
- * accept wait in a queue with a limit, where a newer heartbeat replaces an older one. A full queue ends the connection,
- * because votes are never dropped one by one.
+ * One end of a framed connection. Frames that are sent in a row are written together, in a microtask. Bytes that the
+ * kernel does not accept wait in a queue with a limit, where a newer heartbeat replaces an older one. A full queue ends
+ * the connection, because votes are never dropped one by one.
  */
 import type { Socket } from 'node:net'
 import { isMandateError } from '../../../errors.ts'
@@ -29,7 +29,7 @@ interface Queued {
 }
 
 export class TcpConnection implements Connection {
-  /** The connections with frames that wait for the end of the turn. */
+  /** The connections with frames that wait for the microtask that writes them. */
   static readonly #unflushed = new Set<TcpConnection>()
   readonly remote: string
   readonly identity: Identity | string | undefined
@@ -109,7 +109,7 @@ export class TcpConnection implements Connection {
     return true
   }
 
-  /** Bulk data can be sent again later, so it waits if there is no room for it. */
+  /** Bulk data can be sent again later, so it waits if it does not fit into the queue. */
   hasCapacityFor(bytes: number): boolean {
     return this.#queuedBytes + this.#socket.writableLength + bytes <= this.#maxQueuedBytes
   }

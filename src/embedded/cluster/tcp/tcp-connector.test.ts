@@ -62,7 +62,7 @@ it('listens on every family of the machine if no host is given, but only with pr
   const connector = tcpConnector({ clock: manualClock(), insecure: true })
   const listening = await connector.listen(':0', events)
   onTestFinished(() => listening.close())
-  // Other replicas are told this address, and replace only these two hosts with the one that it dials from.
+  // This address is advertised to other replicas, which replace only these two hosts with the one that it dials from.
   const [, port] = /^(?:\[::\]|0\.0\.0\.0):(\d+)$/.exec(listening.address) ?? []
   const hasIpv6 = Object.values(networkInterfaces()).some((all) =>
     all?.some(({ address }) => address === '::1'),

@@ -121,7 +121,7 @@ const vote: PeerMessage = { kind: 'raft', message: { type: 'vote-reply', term: 3
 const read = (id: number): PeerMessage => ({ kind: 'read-index', id })
 
 describe('tcpTransport between peers', () => {
-  it('delivers in order on both lanes, and all messages of one turn together', async () => {
+  it('delivers in order on both lanes, and messages that are sent in a row together', async () => {
     const { a, b } = await startPair()
     for (let id = 0; id < 500; id += 1) {
       a.send('b', read(id), 'urgent')
@@ -261,7 +261,7 @@ describe('tcpTransport handshakes', () => {
     await until(() => a.seen.includes('up b 6'), 'the link to the real one')
   })
 
-  it('accepts peers after more starts than one handshake shows, on both sides', async () => {
+  it('accepts peers after more starts than one handshake advertises, on both sides', async () => {
     const peers = await peerTable('a', 'b')
     const remembered = (peer: string) => [{ peer, storageId: `disk of ${peer}`, ...startOf(peer, 3) }]
     const a = await startPeer(peers, 'a', { incarnation: 100, remembered: remembered('b') })
@@ -362,7 +362,7 @@ describe('tcpTransport start', () => {
   })
 })
 
-describe('tcpTransport against strangers', () => {
+describe('tcpTransport against connections that are not from peers', () => {
   const stranger = async (address: string): Promise<Socket> => {
     const socket = connect(portOf(address), '127.0.0.1')
     socket.on('error', () => {})
@@ -403,7 +403,7 @@ describe('tcpTransport against strangers', () => {
     expect(a.reports).toHaveLength(1)
   })
 
-  it('disconnects strangers without a hello, and accepts peers meanwhile', async () => {
+  it('closes connections that send no hello, and accepts peers meanwhile', async () => {
     const peers = await peerTable('a', 'b')
     const a = await startPeer(peers, 'a')
     const idlers = await Promise.all(Array.from({ length: 300 }, () => stranger(peers.a)))
@@ -413,7 +413,7 @@ describe('tcpTransport against strangers', () => {
     await until(() => b.seen.includes('up a 1') && a.seen.includes('up b 1'), 'the links')
     expect(closed).toBeLessThan(300)
     await until(() => closed === 300, 'the end of the idlers')
-    // The others were disconnected to make room, before their time was up.
+    // The others were disconnected to stay within the limit of pending connections, before their time was up.
     expect(a.counts.turnedAway).toBeLessThanOrEqual(256)
   })
 })

@@ -1,22 +1,25 @@
-/** A founding is one bootstrap of a cluster. Peers store it and show it to each other (`membership.ts`). */
+/**
+ * A generation is the record of one bootstrap of a cluster. Peers store it and advertise it to each other
+ * (`membership.ts`). In handshakes and in the log, it is called `founding`.
+ */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { LogBase } from '../../protocols/raft/types.ts'
 
 export interface ClusterGeneration {
-  /** A random id. It is empty if the cluster was created by a version without foundings. */
+  /** A random id. It is empty if the cluster was created by a version that predates generations. */
   readonly id: string
   /** All tokens of this cluster are greater than this, and no token of an earlier cluster is. */
   readonly tokenFloor: number
-  /** The peers that founded the cluster, with the storage id of each. */
+  /** The peers that bootstrapped the cluster, with the storage id of each. */
   readonly members: Readonly<Record<PeerId, string>>
 }
 
-/** The founding assumed for data directories written by a version without foundings. */
+/** The generation assumed for data directories written by a version that predates generations. */
 export const originalGeneration: ClusterGeneration = { id: '', tokenFloor: 0, members: {} }
 
 /**
  * Whether `later` reinitialized the cluster of `earlier`, which shows in a founder having a different data directory.
- * Two foundings that merely competed during a slow start name the same directories.
+ * Two generations that merely competed during a slow start name the same directories.
  */
 export function supersedes(later: ClusterGeneration | null, earlier: ClusterGeneration | null): boolean {
   if (later === null || earlier === null || later.tokenFloor <= earlier.tokenFloor) return false
@@ -66,13 +69,13 @@ export interface AdvertisedMembership extends Leaderships {
   readonly peers?: Readonly<Record<PeerId, string>>
   /** The log entry that last changed the members. Sent together with `peers`. */
   readonly changedAt?: LogBase | undefined
-  /** True if the receiver has lost its data directory, and can be readmitted without a new founding. */
+  /** True if the receiver has lost its data directory, and can be readmitted without a new bootstrap. */
   readonly replaces?: boolean
-  /** The cluster that this peer proposes to found. It takes part itself only after another peer does. */
+  /** The generation that this peer proposes to bootstrap. It joins that generation only after another peer does. */
   readonly proposal: ClusterGeneration | null
 }
 
-/** Used for a peer of a version without foundings. */
+/** Used for a peer whose version predates generations. */
 export const advertisedByOldVersion: AdvertisedMembership = {
   founding: originalGeneration,
   isReady: false,

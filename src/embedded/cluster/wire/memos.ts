@@ -40,7 +40,7 @@ export function newerOf(a: MemoVersion | undefined, b: MemoVersion | undefined):
 
 interface MemosHost {
   report(failure: { readonly during: string; readonly error: unknown }): void
-  /** Runs the task in a turn of the peer. */
+  /** Runs the task on the peer's event queue. */
   enqueue(task: () => void): void
 }
 

@@ -457,9 +457,9 @@ export const registrySnapshot = object<RegistrySnapshot>({
 const peerFields = { peer: id, storageId: id, incarnation: count, run: id }
 
 export const logRecord = union('type', {
-  /** The first record of every directory. `blank` is absent in directories of a version without foundings. */
+  /** The first record of every directory. Versions that predate generations did not write `blank`. */
   identity: { cluster: text(253), peer: id, storageId: id, blank: optional(flag) },
-  /** Written before this peer takes part in the cluster that this founding starts. */
+  /** A `ClusterGeneration`, written before this peer takes part in it. */
   founding: { ...generationFields, replaces: optional(flag) },
   /** Written by `open`, before this peer answers any request. */
   incarnation: { incarnation: count, run: id },

@@ -9,6 +9,6 @@ it.each([
   ['y~be785465', 'x~be785465', "it is 'x' there, and 'y' here"],
   ['2de72d969fb1f033~be785465', '2de72d969fb1f033', 'write ?cluster=~2de72d969fb1f033'],
   ['2de72d969fb1f033', '2de72d969fb1f033~be785465', 'there needs ?cluster=~2de72d969fb1f033'],
-])('a process of %s at a peer of %s is told what differs', (theirs, cluster, reported) => {
+])('a process of %s at a peer of %s gets a refusal that says what differs', (theirs, cluster, reported) => {
   expect(wrongCluster(theirs, { self: 'a', cluster, peers: ['a'] })?.message).toContain(reported)
 })
