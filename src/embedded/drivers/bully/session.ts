@@ -12,7 +12,7 @@ import { RaftLiveness } from '../raft/liveness.ts'
 import { onlyPeersStand } from './peers-only.ts'
 import type { BullyReply, SessionRequest } from './messages.ts'
 
-/** The answers of the peer to a question. */
+/** The peer's possible answers to a request. */
 type Outcome = 'known' | 'not-holder' | 'stands' | 'absent'
 
 interface Campaign {
@@ -25,12 +25,12 @@ export class BullySession implements SessionProtocol<BullyReply> {
   readonly #self: PeerId
   readonly #callbacks: SessionCallbacks<SessionRequest>
   readonly #liveness: RaftLiveness
-  /** Unanswered questions, by tag. */
+  /** Unanswered requests, by tag. */
   readonly #pendingRequests: PendingRequests<number, Outcome>
   /** The latest campaign for each election. */
   readonly #campaigns = new Map<string, Campaign>()
   #key: string
-  /** The number of the newest campaign or question. It identifies their answers. */
+  /** The number of the newest campaign or other request. It identifies their answers. */
   #tag = 0
   /** The epoch that was requested last. */
   #asked = 1

@@ -162,7 +162,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     if (self === undefined) Object.assign(peers, now, this.#listed)
   }
 
-  /** A connection and its question take about six round trips. */
+  /** A connection and its request take about six round trips. */
   get #requestTimeoutMs(): number {
     return Math.max(1500, 8 * this.#options.timing.heartbeatMs)
   }
@@ -188,7 +188,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
     })
   }
 
-  /** Many schedules may be due together, and a handshake for each question would cost them their leases. */
+  /** Many schedules may be due together, and a handshake for each request would cost them their leases. */
   #memoRequestsTo(peer: string, { newest }: MemoField): PeerStatusRequests {
     const role = newest === undefined ? 'observer' : 'candidate'
     const shared = this.#memoRequests.get(`${role} ${peer}`)

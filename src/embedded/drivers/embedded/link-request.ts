@@ -7,7 +7,7 @@ import { deferred } from '../../../waiting/deferred.ts'
 
 export interface LinkRequest<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder
-  /** Returns undefined if this message does not answer the question, or not by itself. */
+  /** Returns undefined if this message does not answer the request, or not by itself. */
   answer(message: ToHolder): Answer | undefined
 }
 

@@ -1,5 +1,5 @@
 /**
- * Counts the answers to one question about a memo.
+ * Counts the answers to one request about a memo.
  *
  * In a discovered cluster the votes move, so each answer names the sets of voters that it counts for, and only answers
  * that agree add up. A voter names the next voters as well from the moment that it begins to copy its memos to them.

@@ -189,7 +189,7 @@ function counts({ memo, status }: StatusResponse): boolean {
   return memo === undefined ? status.quorum : memo.quorums?.length !== 0
 }
 
-/** Replicas of earlier versions show their memo in the metadata of the leader. */
+/** Replicas of earlier versions publish their memo in the metadata of the leader. */
 function versionIn({ memo, status }: StatusResponse, election: string): MemoVersion | undefined {
   const leader = status.elections.find(({ name }) => name === election)?.leader
   const text = leader?.metadata[SHOWN_MEMO]

@@ -25,7 +25,7 @@ function stage() {
   return { clock, link, peer, unreachable, questions: requests, ask }
 }
 
-it('questions that overlap share a link, which closes after the last answer', async () => {
+it('requests that overlap share a link, which closes after the last answer', async () => {
   const { clock, link, peer, questions: requests, ask } = stage()
   const jobs = ask('jobs')
   peer.up()
@@ -41,7 +41,7 @@ it('questions that overlap share a link, which closes after the last answer', as
   expect([requests.hasCapacity, clock.pendingTimers()]).toEqual([false, 0])
 })
 
-it('a link that left a question unanswered takes no new one, because it may be dead', async () => {
+it('a link that left a request unanswered takes no new one, because it may be dead', async () => {
   const { clock, peer, questions: requests, ask } = stage()
   const first = ask('jobs')
   peer.up()
@@ -52,7 +52,7 @@ it('a link that left a question unanswered takes no new one, because it may be d
   expect([await first, requests.hasCapacity]).toEqual([expect.objectContaining({ kind: 'timeout' }), false])
 })
 
-it('open questions are repeated on a new connection, and end if there is none', async () => {
+it('open requests are repeated on a new connection, and end if there is none', async () => {
   const { link, peer, unreachable, ask } = stage()
   const answers = [ask('jobs'), ask('mails')]
   peer.up()

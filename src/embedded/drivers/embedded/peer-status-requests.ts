@@ -1,4 +1,4 @@
-/** Asks one peer for its status. Questions that overlap can share the link, which closes after the last answer. */
+/** Asks one peer for its status. Requests that overlap can share the link, which closes after the last answer. */
 import type { MemoField } from '../../cluster/wire/fields.ts'
 import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-link.ts'
 import { setHandshakeTimer } from '../../cluster/links/handshake-timeout.ts'
@@ -33,7 +33,7 @@ export class PeerStatusRequests {
   #lastId = 0
   #isUp = false
   #isResolving = false
-  /** Whether the link is closed, or has left a question unanswered. */
+  /** Whether the link is closed, or has left a request unanswered. */
   #isSpent = false
 
   /** `connect` calls `unreachable` when it cannot reach the peer. */
@@ -58,7 +58,7 @@ export class PeerStatusRequests {
     })
   }
 
-  /** False if the next question needs a new link. */
+  /** False if the next request needs a new link. */
   get hasCapacity(): boolean {
     return !this.#isSpent && this.#open.size < OPEN_MAX
   }

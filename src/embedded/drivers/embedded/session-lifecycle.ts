@@ -34,7 +34,7 @@ export interface SessionDeps<ToHolder> {
   beat?(): void
   /** Asks the cluster to end the session. */
   askToClose(): void
-  /** Cancels timers and questions. No event follows. */
+  /** Cancels timers and pending requests. No event follows. */
   stop(): void
 }
 
@@ -117,7 +117,7 @@ export class SessionLifecycle<FromHolder, ToHolder> {
     this.stop()
   }
 
-  /** Like `end`, for a session that the cluster may still have. The leader stops before the cluster is told. */
+  /** Like `end`, for a session that the cluster may still have. The leader stops before the cluster is notified. */
   giveUp(error: MandateError): void {
     if (!this.isLive) return
     this.fail(error, 'session-lost')

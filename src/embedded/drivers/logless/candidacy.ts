@@ -15,7 +15,7 @@ export interface CandidacyProtocol {
   leave(heir: string | null, signal: AbortSignal | undefined): Promise<boolean>
   /**
    * Whether this candidate is waiting, and so can be named as successor, or null if there was no answer. Only one such
-   * question may be open at a time.
+   * request may be open at a time.
    */
   stands(candidate: string, signal: AbortSignal | undefined): Promise<boolean | null>
   proclaim(

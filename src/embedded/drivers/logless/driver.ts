@@ -54,7 +54,7 @@ export class EngineDriver<
     const { clock, random } = env
     const { messages } = engine
     const { timing: bounds } = options
-    // Without a quorum each peer can lead alone, so there is no founding.
+    // Without a quorum each peer can lead alone, so there is no bootstrap.
     const bootstrap =
       messages.engine === 'bully-classic' ? undefined : { leaseMs: bounds.leaseMs, bounds, random }
     const createCore = engine.createCore.bind(engine, options)
@@ -100,8 +100,8 @@ export class EngineDriver<
       if (!('replies' in message) || message.session !== asker) return undefined
       for (const reply of message.replies) {
         const known = this.#engine.wasKnown(reply)
-        // The question may reach a peer twice. Its second answer says that the session is unknown, because the first
-        // one released it.
+        // The request may reach a peer twice. The peer's second answer says that the session is unknown, because the
+        // first one released it.
         if (known !== null) knew.set(message.from, known || knew.get(message.from) === true)
       }
       if (knew.size < needed) return undefined

@@ -29,8 +29,8 @@ export interface Engine<Request, Reply, Written extends object, G extends Guaran
   createSession(options: ProtocolOptions, callbacks: SessionCallbacks<Request>): SessionProtocol<Reply>
   createObserver(options: ObserverOptions): ObserverCore<Request, Reply>
   /**
-   * The request to all peers to release a session whose process is certainly dead. Each peer tells `asker` whether it
-   * knew the session.
+   * The request to all peers to release a session whose process is certainly dead. Each peer replies to `asker` with
+   * whether it knew the session.
    */
   release(session: SessionKey, random: BackendEnv['random']): Release<Request>
   /** Whether the peer knew the session, or null if the reply is about something else. */
@@ -137,7 +137,7 @@ export interface SessionProtocol<Reply> {
   down(): void
   heard(from: PeerId, replies: readonly Reply[]): void
   candidacy(request: CandidacyRequest): CandidacyProtocol
-  /** Closes the session at the cluster, and then calls `life.closed()`. */
+  /** Closes the session at the cluster, and then calls `SessionCallbacks.closed()`. */
   close(): void
   /** Stops the engine, after which no event follows. */
   stop(): void

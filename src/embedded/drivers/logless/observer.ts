@@ -22,7 +22,7 @@ export class LoglessObserver<Request, Reply> implements ClusterObserver {
   readonly #observers: Observers
   #timer: Timer | undefined
   /**
-   * False until the link worked once. Until then no question is sent, and silence says nothing about the cluster: the
+   * False until the link worked once. Until then no request is sent, and silence says nothing about the cluster: the
    * first connection may hang for longer than the silence that would mean "unknown".
    */
   #wasUp = false

@@ -1,4 +1,4 @@
-/** Unanswered questions to the cluster. Each stays open for one lease, after which its subject has expired. */
+/** Unanswered requests to the cluster. Each stays open for one lease, after which its subject has expired. */
 import type { Clock } from '../../../seams/clock.ts'
 import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
@@ -10,7 +10,7 @@ interface PendingRequest<Answer> {
 
 interface Asked {
   readonly signal: AbortSignal | undefined
-  /** Orders the questions about one subject. The answer to a later one also answers the earlier ones. @default 0 */
+  /** Orders the requests about one subject. The answer to a later one also answers the earlier ones. @default 0 */
   readonly number?: number
   /**
    * Also called if the signal has aborted, because the request has to be sent even if its caller does not wait for the
@@ -49,7 +49,7 @@ export class PendingRequests<About, Answer> {
     for (const { number, settle } of [...(this.#open.get(about) ?? [])]) if (number <= upTo) settle(answer)
   }
 
-  /** Answers all questions, because the session has ended. */
+  /** Settles all pending requests with `answer`, because the session has ended. */
   endAll(answer: Answer | null): void {
     for (const about of [...this.#open.keys()]) this.answered(about, answer)
   }

@@ -1,4 +1,4 @@
-/** Collects the requests of one turn, and sends them in as few messages as possible. */
+/** Collects the requests that are made in a row, and then sends them in as few messages as possible. */
 import { carriedAtOnce, type RequestMessage } from '../../cluster/logless/core.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 
@@ -54,7 +54,7 @@ export class RequestBatcher<Request> {
     for (const { to, requests } of batches) this.#post({ type: 'ask', session: this.#session, to, requests })
   }
 
-  /** The last batch for this peer that has room, unless a later batch also goes to this peer. */
+  /** The last batch for this peer that has capacity for `bytes`, unless a later batch also goes to this peer. */
   #batchFor(to: PeerId | null, bytes: number): Batch<Request> {
     for (const batch of this.#waiting.toReversed()) {
       const hasCapacity =

@@ -98,7 +98,7 @@ export class PaxosCandidacies {
     }
   }
 
-  /** Begins waiting campaigns as long as there is room. */
+  /** Begins waiting campaigns until `IN_FLIGHT_MAX` are in flight. */
   campaignNext(): void {
     for (const [instance, ask] of this.#toAsk) {
       if (this.#inFlight.size >= IN_FLIGHT_MAX) return

@@ -163,7 +163,7 @@ it('a peer that was removed already is not mistaken for an older one', async () 
   await expect(changeMembers({ remove: ['a'] }, access, {})).resolves.toBeUndefined()
 })
 
-it('reports a missing quorum once, and then still refuses to replace a stranger', async () => {
+it('reports a missing quorum once, and then still refuses to replace an unknown peer', async () => {
   const clock = manualClock()
   const answers: PeerStatus[] = []
   const reports: string[] = []

@@ -17,7 +17,7 @@ import { reasonIn } from './view-without-cluster.ts'
 const TICK_MS = 250
 /** The search interval during an outage. It is longer than a change of Raft leader or an admission takes. */
 const OUTAGE_POLL_MS = 750
-/** The search interval for a replica that waits for room among the members. */
+/** The search interval for a replica that waits for a place among the members. */
 const SPARE_POLL_MS = 2000
 /** The search interval in a healthy cluster, where clients track the voters and voters check for a second cluster. */
 const IDLE_POLL_MS = 10_000
@@ -131,7 +131,7 @@ export class ClusterWatch {
 
   get #scope(): SearchRequest['scope'] {
     if (this.#deps.memory().memberStatus?.hasLeader === true) return 'all'
-    // Each question costs a handshake. A replica that joins needs all answers only to learn its own address.
+    // Each discovery request costs a handshake. A replica that joins needs all answers only to learn its own address.
     const isStuck = this.#now - (this.#troubledSince ?? this.#now) >= SILENT_MS
     const isBootstrapping = this.#deps.memory().condition.is === 'lost'
     return isStuck || isBootstrapping ? 'leader' : 'voters'

@@ -16,7 +16,7 @@ export class FullLog {
 
   /** Remembers the refusal if it is about a full log, and returns it. */
   noted(refusal: Refusal, { clock }: { readonly clock: Clock }): Refusal {
-    // Other limits have a name.
+    // Every limit but the log's size puts its name in `expected`, so LIMIT_EXCEEDED without one means a full log.
     if (refusal.code !== 'LIMIT_EXCEEDED' || refusal.expected !== undefined) return refusal
     this.#until = clock.monotonicMs() + ASK_AGAIN_MS
     return (this.#refusal = refusal)

@@ -41,8 +41,9 @@ export interface RaftLivenessDuties {
 }
 
 /**
- * A session without elections requests an immediate answer for one in this many keepalives, and for the first ones.
- * Peers space the campaigns of successors by these round trips.
+ * A session that holds no election lets the voters delay their answers (`mayDelayAck`). The exceptions are its first
+ * `PROMPT_EVERY` keepalives and every `PROMPT_EVERY`th after those, because peers measure round trips from prompt
+ * answers, and use them to space the campaigns of successors.
  */
 const PROMPT_EVERY = 8
 

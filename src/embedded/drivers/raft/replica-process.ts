@@ -31,7 +31,7 @@ export interface ReplicaProcess {
   /** Where the others reach it: the address at which it has found itself, or else that of its listener. */
   address: string
   readonly asked: DiscoveryHandler
-  /** Answers replicas that look for others, until a cluster takes over the port. */
+  /** Answers the discovery requests of other replicas, until a cluster takes over the port. */
   listen(): Promise<void>
   /** `cluster` is the id used in handshakes. */
   storageFor(plan: ClusterPlan, cluster: string): Storage<LogRecord>

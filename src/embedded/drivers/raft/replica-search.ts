@@ -54,7 +54,7 @@ export class ReplicaSearch {
   #lastNames: readonly string[] = []
   /** The addresses that timed out, and have not answered since. */
   readonly #silent = new Map<string, Answer>()
-  /** The addresses that have an open question. */
+  /** The addresses to which a discovery request is pending. */
   readonly #asked = new Set<string>()
 
   constructor(options: SearchOptions) {
@@ -79,7 +79,9 @@ export class ReplicaSearch {
     )
   }
 
-  /** Tells these replicas, and any new ones that `discover` names, that the member with `storageId` is gone for good. */
+  /**
+   * Notifies these replicas, and any new ones that `discover` names, that the member with `storageId` is gone for good.
+   */
   async sayGoodbye(addresses: readonly string[], storageId: string): Promise<void> {
     const { connector, clock, lookUp } = this.#options
     const named = await answerWithin(lookUp(), [], { clock, ms: GOODBYE_LOOK_UP_MS }).catch(() => [])
@@ -146,7 +148,7 @@ export class ReplicaSearch {
   /** A deleted pod's address stays silent, so only one search waits for it. A late answer makes searches wait again. */
   async #askOne(address: string, options: DiscoveryOptions): Promise<Answer> {
     const silence = this.#silent.get(address)
-    // Node.js accepts one connection in each turn, so further questions would only queue up.
+    // Node.js accepts one connection per turn of its event loop, so further requests would only queue up.
     if (silence !== undefined && this.#asked.has(address)) return silence
     this.#asked.add(address)
     const asked = askReplica(address, options).then((answer) => {

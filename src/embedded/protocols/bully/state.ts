@@ -38,7 +38,7 @@ export interface LocalCandidate {
   wonEpoch: number | null
   /** Whether the candidate has been announced to all voters. */
   isAnnounced: boolean
-  /** Whether the session has been told that it is waiting. */
+  /** Whether the session has been notified that it is waiting. */
   isWaiting: boolean
 }
 

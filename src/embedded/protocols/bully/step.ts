@@ -186,7 +186,7 @@ function onEvidence(bully: Bully, peer: PeerId, incarnation = Number.MAX_SAFE_IN
   for (const election of bully.elections.values()) {
     const host = holderOf(bully, election)?.stand.of.host
     if (host?.peer !== peer || host.incarnation > incarnation) continue
-    // Tell remote candidates before the local ones start, because they may rank higher.
+    // Answer remote candidates before the local ones start, because they may rank higher.
     answerAgain(bully, election)
     bully.changed.add(election)
   }

@@ -151,7 +151,7 @@ export type PaxosReply =
   | { readonly type: 'closed'; readonly known: boolean }
   | { readonly type: 'sought'; readonly instance: Instance; readonly to: string; readonly waits: boolean }
   /**
-   * Tells a queued session that the instance is free here. `rank` is the number of sessions ahead of it, and `told`
+   * Notifies a queued session that the instance is free here. `rank` is the number of sessions ahead of it, and `told`
    * includes this message.
    */
   | ({
@@ -160,7 +160,7 @@ export type PaxosReply =
       readonly rank: number
       readonly told: number
     } & SupportEpoch)
-  /** Tells a watcher who the owner is. `unsure` means that the acceptor cannot know yet whether there is one. */
+  /** Reports the owner to a watcher. `unsure` means that the acceptor cannot know yet whether there is one. */
   | ({
       readonly type: 'state'
       readonly instance: Instance

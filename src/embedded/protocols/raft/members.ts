@@ -122,7 +122,7 @@ export function commitEarlierChanges<Data>(raft: Raft<Data>, out: Outbox<Data>):
   commitUpTo(raft, out, raft.log.members.at(-2)?.since.index ?? 0)
 }
 
-/** Tells the driver about a new membership, and adjusts the leader's followers to it. */
+/** Reports a new membership to the driver, and adjusts the leader's followers to it. */
 export function followMembers<Data>(raft: Raft<Data>, out: Outbox<Data>): void {
   const members = membersOf(raft)
   if (raft.members === members) return

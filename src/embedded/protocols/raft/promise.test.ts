@@ -64,7 +64,7 @@ describe('a follower', () => {
     ['less than was measured here', 150, 320, 320],
     ['more than is configured', 5000, 0, 500],
     ['less than was measured, which is more than is configured', 200, 5000, 500],
-  ])('that is told %s keeps its bounds', (_what, silenceMs, leastMs, expected) => {
+  ])('that is promised %s keeps its bounds', (_what, silenceMs, leastMs, expected) => {
     const raft = following()
     step(raft, { type: 'timeout-floor', leastMs })
     expect(timerOf(receive(raft, 'b', heartbeat(1, silenceMs)))).toEqual([expected, expected])

@@ -29,7 +29,7 @@ function claimOf({ revision }: Classic, { name, own }: Election) {
   return { type: 'reign', revision, election: name, reign: own } as const
 }
 
-/** Tells the session once all linked peers know of the last change, or have taken too long. */
+/** Sends the notification to the session once all linked peers know of the last change, or have taken too long. */
 export function emitWhenKnown(
   classic: Classic,
   { session, notification }: Pick<PendingNotification, 'session' | 'notification'>,

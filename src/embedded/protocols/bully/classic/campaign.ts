@@ -58,7 +58,7 @@ export function ask(classic: Classic, election: Election, { stand }: LocalCandid
   if (missing.size === 0) win(classic, election)
 }
 
-/** Tells a new leader about the local candidates, so that it can hand over to them. */
+/** Announces the local candidates to a new leader, so that it can hand over to them. */
 export function announceCandidatesTo(classic: Classic, election: Election, to: PeerId): void {
   for (const local of waitingHere(election)) {
     local.isKnown = false

@@ -338,7 +338,7 @@ test('after a stall, a peer does not adopt a new leader based on messages from b
   world.run(settledMs)
   expect(world.leaders()).toEqual(['p02', 'p03'])
   world.heal()
-  // p03 has received the news that p02 leads, and is paused from then on.
+  // p03 has received the announcement that p02 leads, and is paused from then on.
   const knows = (): boolean => {
     const { core: classic } = world.peer('p03')
     const claim = classic?.elections.get('e')?.claims.get('p02')

@@ -55,7 +55,7 @@ export interface LocalCandidate {
   readonly tag: number
   /** Whether the leader knows of this candidate, and can hand over to it. */
   isKnown: boolean
-  /** Whether the session has been told that it is waiting. */
+  /** Whether the session has been notified that it is waiting. */
   isWaiting: boolean
 }
 
@@ -113,7 +113,7 @@ export interface Election {
   taken: number
 }
 
-/** News for a session, sent once the linked peers know of a change. */
+/** A notification for a session, sent once the linked peers know of a change. */
 export interface PendingNotification {
   readonly session: SessionKey
   readonly notification: ClassicNotification
@@ -263,7 +263,7 @@ export function answerMs({ options }: Classic): number {
   return 2 * options.heartbeatMs
 }
 
-/** How long a peer waits before it repeats a question. */
+/** How long a peer waits before it repeats a request. */
 export function repeatMs({ options }: Classic): number {
   return options.heartbeatMs / 2
 }

@@ -33,7 +33,7 @@ export function drop(acceptor: Acceptor, instance: Instance, why: Ending): void 
   sendFree(acceptor, instance, entry)
 }
 
-/** Tells the queued sessions, in order, and the watchers that the instance is free. */
+/** Notifies the queued sessions, in order, and the watchers that the instance is free. */
 export function sendFree(acceptor: Acceptor, instance: Instance, entry: Entry): void {
   const { reservedFor } = entry
   sendChanged(acceptor, instance, entry)

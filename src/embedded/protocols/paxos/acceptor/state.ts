@@ -89,7 +89,7 @@ export interface Acceptor {
   supportEpochs: number
   arrivals: number
   versions: number
-  /** True after watchers were told that the acceptor is no longer unsure. */
+  /** True after watchers were notified that the acceptor is no longer unsure. */
   hasReportedSure: boolean
   wakeAt: number | null
   /** The time of the current step, by `clock.monotonicMs()`. */
