@@ -1,5 +1,5 @@
 // Import direction and cycles of src/, simulator/ and playground/, checked over the import lines themselves (ARCHITECTURE.md draws the picture).
-// Type imports count too: a room that names another room's types knows that room.
+// Type imports count too: a layer that names another layer's types depends on that layer.
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join, posix, relative, resolve, sep } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -13,8 +13,8 @@ const node = { node: true }
 const anything = { node: true, packages: true }
 
 /**
- * The rooms from the bottom up. Each lists the rooms that it may import, and says whether it may import Node's modules
- * and other packages. A test fails for a listed room that nothing imports.
+ * The layers from the bottom up. Each lists the layers that it may import, and says whether it may import Node's
+ * modules and other packages. A test fails for a listed layer that nothing imports.
  */
 export const LAYERS = {
   errors: may(''),
@@ -70,7 +70,7 @@ export const LAYERS = {
   playground: may('contract embedded/protocols cli simulator', { packages: true }),
 }
 
-/** The room a file belongs to, by its path; undefined if the table has none for it. */
+/** The layer a file belongs to, by its path; undefined if the table has none for it. */
 export function layerOf(path) {
   const [top, first = '', second = ''] = path.split('/')
   if (top === 'simulator' || top === 'playground') return top

@@ -1,9 +1,9 @@
-/** The events of a run, as far as it was played. A story is played ahead of the screen, so each question has a time. */
+/** The events of a run, as far as it was played. A story is played ahead of the screen, so each query takes a time. */
 import { Spans } from '../../simulator/history/spans.ts'
 import type { Mark, Span } from '../view/facts.ts'
 import type { Run } from './run.ts'
 
-/** True time between two looks. */
+/** The true time between two samples of the run. */
 export const POLL_MS = 20
 
 /** One engine of a player. */
@@ -22,7 +22,7 @@ export class History {
     return this.#spans.all
   }
 
-  /** Once for each multiple of `POLL_MS`. */
+  /** Samples the run. Called once for each multiple of `POLL_MS`. */
   look(run: Run): void {
     const { now } = run
     const leading = run.leading()

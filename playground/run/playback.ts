@@ -1,7 +1,7 @@
 /** Time that can be played, stopped and gone back to. */
 import type { MessageFacts } from '../view/facts.ts'
 
-/** While questions and answers travel, and while peers only wait. */
+/** `busy` applies while requests and answers travel, and `calm` while peers only wait. */
 const SPEEDS = { busy: 0.06, calm: 0.25 }
 
 /** Slow enough for these messages to be read. */

@@ -20,7 +20,7 @@ interface Flight {
   described: Described | null
 }
 
-/** A peer counts as one that asks for so long after a question. */
+/** A peer is displayed as asking for this long after it has sent a request. */
 const ASKING_MS = 60
 /** A lost packet is seen for so long. */
 const LOST_MS = 15

@@ -29,7 +29,7 @@ const raftRoles = {
   leader: 'keeps the log',
 } as const
 
-/** `isRequested`: it sent a question a moment ago. Only Raft has a role for that. */
+/** `isAsking` means that the peer sent a request a moment ago. Only Raft has a role for that. */
 export function standingOf(world: World, place: number, election: string, isAsking: boolean): Standing {
   if (world instanceof CoreWorld) {
     const { role, term, log, commitIndex } = world.raftAt(place)

@@ -1,6 +1,6 @@
 /**
- * A guided story. Its steps follow states of the run, not times, so what is told is what is seen. A story is run ahead once: then it is
- * known when each step begins, and each is played so slowly that its text can be read.
+ * A guided story. Its steps follow states of the run, not times, so the text matches what is on the screen. A story is
+ * run ahead once: then it is known when each step begins, and each is played so slowly that its text can be read.
  */
 import type { Lane } from './history.ts'
 import type { Scenario } from './scenario.ts'
@@ -48,7 +48,7 @@ export class Chapter {
     this.begins = [story.fromMs]
   }
 
-  /** Looked at once for each multiple of `LOOK_MS`. False: there is no more to come. */
+  /** Called once for each multiple of `POLL_MS`. Returns false if the story is over. */
   look(lanes: readonly Lane[], atMs: number): boolean {
     const { story, begins } = this
     if (atMs < story.fromMs) return true
@@ -63,7 +63,7 @@ export class Chapter {
     return this.begins.length > this.story.steps.length
   }
 
-  /** The place of the step that is told at this time. */
+  /** The index of the step whose text is displayed at this time. */
   stepAt(ms: number): number {
     const { length } = this.story.steps
     return Math.max(

@@ -1,7 +1,7 @@
 /**
- * One run of a process without promises. It has the product's own peer and engine, whose turns run at the end of each
- * event. Messages travel in packets that may be lost, doubled and reordered. So there are no connections, and a process
- * counts as connected when a message of it arrives.
+ * One run of a process without promises. It has the product's own peer and engine, whose event batches run at the end
+ * of each event. Messages travel in packets that may be lost, doubled and reordered. So there are no connections, and a
+ * process counts as connected when a message of it arrives.
  */
 import { EmbeddedPeer } from '../../src/embedded/cluster/peer/embedded-peer.ts'
 import type { GatewayLinkEvents, GatewayLink } from '../../src/embedded/cluster/wire/gateway-link.ts'
@@ -20,7 +20,7 @@ export class BareProcess<W extends Words> implements Running<W> {
   readonly #machine: Machine<W>
   readonly #peer: EmbeddedPeer<W['toPeer'], W['fromHolder'], W['toHolder']>
   readonly #events: TransportEvents<W['toPeer'], W['fromHolder']>
-  /** By peer, the messages of this turn. */
+  /** The messages of the current event batch, by peer. */
   #letters = new Map<number, W['toPeer'][]>()
   /** By peer, the newest run that is connected. */
   readonly #heard = new Map<number, number>()
@@ -105,7 +105,7 @@ export class BareProcess<W extends Words> implements Running<W> {
 
   // ---- links -------------------------------------------------------------------------------------------------------
 
-  /** All messages of one turn for a peer are in one packet. */
+  /** All messages that one event batch sends to a peer share one packet. */
   #send(to: string, message: W['toPeer']): void {
     this.#world.sends(this.#machine, to, message)
     if (this.#letters.size === 0) this.#world.soon(() => this.#post())
@@ -144,7 +144,7 @@ export class BareProcess<W extends Words> implements Running<W> {
   }
 }
 
-/** Called with each record as soon as the engine passes it on, before the end of the turn. */
+/** Called with each record as soon as the engine passes it on, before the end of the event batch. */
 function watchWrites(disk: DiskQueue<LogRecord>, persists: (record: LogRecord) => void): void {
   const write = disk.write.bind(disk)
   disk.write = (room, sequence, records, done) => {

@@ -44,7 +44,7 @@ it('counts each message with the header of its frame, and sends it', async () =>
   expect(meter.read()).toEqual({ messages: 2, bytes: 2 * 10 + 5, diskWrites: 0 })
 })
 
-it('keeps optional methods, which a peer needs to start over', () => {
+it('keeps optional methods, which a peer needs to reinitialize', () => {
   const wire = new Wire()
   new Meter().transport(wire, text).reconnect?.()
   expect(wire.sent).toEqual(['connects anew'])

@@ -50,7 +50,7 @@ export class CoreNetwork<Content> {
     this.#cuts = receivers.flatMap(() => receivers.map(() => 0))
   }
 
-  /** Everything that one turn of one peer has for another; on a bad day each letter travels alone. */
+  /** Sends everything that one event batch of a peer has for another peer; on a bad day each letter travels alone. */
   send(from: Sender, to: number, letters: readonly Content[]): void {
     const { drop, duplicate, late } = this.quality
     if (drop === 0 && duplicate === 0 && late === 0) {

@@ -1,6 +1,6 @@
 /**
  * Removes differences between states that cannot affect any promise, and messages without any further effect. So there
- * are fewer states. `paxos-model.test.ts` compares the result with the model without this.
+ * are fewer states. `paxos-model.long.test.ts` compares the result with the model without this.
  */
 import { CEILING_BLOCK } from '../../src/embedded/protocols/paxos/acceptor/ceiling.ts'
 import { isUnsure, type Acceptor } from '../../src/embedded/protocols/paxos/acceptor/state.ts'

@@ -1,4 +1,4 @@
-/** Joins what is seen at each look to spans of time. */
+/** Joins consecutive samples into spans of time. */
 
 export type Spanned<Facts> = Facts & { readonly fromMs: number; toMs: number }
 
@@ -6,7 +6,7 @@ export class Spans<Facts extends object> {
   readonly all: Spanned<Facts>[] = []
   #current = new Map<string, Spanned<Facts>>()
 
-  /** `seen`: everything that is so now, by a key. What has the same key at the next look goes on. */
+  /** `seen` holds everything that is true now, by key. A span continues if the next sample has its key too. */
   look(atMs: number, seen: Iterable<readonly [key: string, facts: Facts]>): void {
     const next = new Map<string, Spanned<Facts>>()
     for (const [key, facts] of seen) {

@@ -194,7 +194,8 @@ export class Lane {
   /** Nothing passes before this time. */
   blockedUntil = 0
   /**
-   * Data that is sent at one instant arrives in one read, as usual with TCP, so the receiver handles it in one turn.
+   * Data that is sent at one instant arrives in one read, as usual with TCP, so the receiver handles it in one event
+   * batch.
    */
   readonly #coalesces: boolean
   /** The messages under way, in order. None overtakes the first one, whatever delays it. */

@@ -174,7 +174,7 @@ export interface Plan {
   readonly timing: Timing
   readonly tokenBase: bigint
   readonly logBytesMax: number
-  /** So many peers found a cluster, and find each other. Absent: all of them are listed. */
+  /** How many peers discover each other and bootstrap a cluster. If absent, all peers are listed. */
   readonly expect?: number | undefined
   /** An orchestrator starts and deletes the peers (`deployments.ts`). `isOrderly`: nothing else happens to them. */
   readonly deployment?: { readonly nameCacheMs: number; readonly isOrderly: boolean }

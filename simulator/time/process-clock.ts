@@ -40,7 +40,7 @@ export class ProcessClock implements Clock {
     }
   }
 
-  /** Readings inside `look` neither count as calls nor cause faults. */
+  /** Readings inside `check` neither count as calls nor cause faults. */
   inspect<T>(check: () => T): T {
     this.#inspected = true
     try {

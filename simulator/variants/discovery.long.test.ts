@@ -61,7 +61,7 @@ test('replicas bootstrap no second cluster beside voters that are cut off and ha
   expect(events.filter((event) => event.type === 'led' && event.term === 1)).toHaveLength(1)
 })
 
-/** p1 to p3 found a cluster. p4 and then p5 start as spares. */
+/** p1 to p3 bootstrap a cluster. p4 and then p5 start as spares. */
 function withTwoSpares(actions: readonly Action[], simulatedMs: number): Plan {
   const plan = drawPlan('spares', { faults: ['none'], peers: [5, 5], mode: 'safety', simulatedMs })
   const startsAtMs: Readonly<Record<string, number>> = { p4: 6000, p5: 7000 }

@@ -1,4 +1,4 @@
-/** In some plans peers lose their disks. They come back without data, and the cluster starts over. */
+/** In some plans peers lose their disks. They come back without data, and the cluster reinitializes. */
 import type { Action, Plan } from '../plan/plan.ts'
 import { Stream } from '../plan/random-streams.ts'
 

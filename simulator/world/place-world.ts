@@ -1,4 +1,4 @@
-/** The surroundings of one candidate in one run of a process. */
+/** The environment of one candidate in one run of a process. */
 import type { Backend } from '../../src/contract/backend.ts'
 import type { Incarnation } from './incarnation.ts'
 import type { LiveLeadership } from '../invariants/invariant.ts'
