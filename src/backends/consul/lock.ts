@@ -162,8 +162,8 @@ export class ConsulLock {
   }
 
   /**
-   * Tells the candidate that another one has won while it waited. A job's standby then leaves the election if the run
-   * has ended.
+   * Reports to the candidate that another one has won while it waited. A job's standby then leaves the election if the
+   * run has ended.
    */
   #reportRival(entry: KvEntry, firstIndex: bigint): void {
     const leader = ownLeaderIn(entry)

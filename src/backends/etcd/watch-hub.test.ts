@@ -113,7 +113,7 @@ it('does not request watches that were closed while they waited', async () => {
   hub.close()
 })
 
-it('tells the listener if a proxy answers its watch with HTTP 404', async () => {
+it('reports to the listener that a proxy has answered its watch with HTTP 404', async () => {
   const { clock, server, hub } = stage()
   const { told: reported, on } = listener()
   server.knowsWatch = false

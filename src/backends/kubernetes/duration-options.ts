@@ -33,7 +33,7 @@ export function resolveDurations({ preset = 'default', ...numbers }: DurationOpt
   throw new MandateError('INVALID_OPTIONS', expected, { option: 'timing', value: durations, expected })
 }
 
-/** Scales a pace to another lease duration, keeping its proportions. */
+/** Scales all lease durations to another `leaseMs`, keeping their proportions. */
 export function scaledDurations(durations: LeaseDurations, leaseMs: number): LeaseDurations {
   const ratio = leaseMs / durations.leaseMs
   return { leaseMs, renewDeadlineMs: durations.renewDeadlineMs * ratio, retryMs: durations.retryMs * ratio }

@@ -58,7 +58,7 @@ export class KnownLease {
     return this.#updateCount
   }
 
-  /** Records the answer to a read. `countAtSend` is the value that `news` had when it was sent. */
+  /** Records the answer to a read. `countAtSend` is the value that `updateCount` had when the read was sent. */
   answered(object: KubernetesObject | null, countAtSend: number): LeaseSeen<LeaseVersion> {
     const state = this.#state
     if (object === null) {

@@ -55,8 +55,8 @@ export class Link {
   }
 
   /**
-   * Runs `question` at the arbiter and resolves with its result. The request is resent until the reply arrives or
-   * `signal` aborts, but it runs only once. If the process is killed, the promise never settles.
+   * Runs `request` at the arbiter and resolves with its result. It is resent until the reply arrives or `signal`
+   * aborts, but it runs only once. If the process is killed, the promise never settles.
    */
   ask<Answer>(request: () => Answer, signal?: AbortSignal): Promise<Answer> {
     const answer = deferred<Answer>()
@@ -125,7 +125,7 @@ export class Link {
   }
 }
 
-/** Runs `question` now, and returns a function that settles `answer` with its outcome. */
+/** Runs `request` now, and returns a function that settles `answer` with its outcome. */
 function settled<Answer>(request: () => Answer, answer: Deferred<Answer>): () => void {
   try {
     const value = request()

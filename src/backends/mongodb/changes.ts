@@ -1,6 +1,6 @@
 /**
- * Turns one change stream into the notices of all elections. While there is no stream, the driver polls. Each stream
- * makes the primary read the whole oplog, so it is open only while this process waits for another leader.
+ * Turns one change stream into the notifications of all elections. While there is no stream, the driver polls. Each
+ * stream makes the primary read the whole oplog, so it is open only while this process waits for another leader.
  */
 import type { ChangeStream, Collection } from 'mongodb'
 import type { TableEnv } from '../database/define-database.ts'

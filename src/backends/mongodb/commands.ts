@@ -71,7 +71,7 @@ export class Commands {
   #hello: Hello | undefined
   #mayListCollections = true
 
-  /** Changes to the collection `watched` become notices. */
+  /** Changes to the collection `watched` become notifications. */
   constructor(database: MongodbDatabase, watched: string, o: TableEnv) {
     this.#options = o
     this.#watched = watched

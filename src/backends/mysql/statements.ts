@@ -102,10 +102,10 @@ export function statementsFor(prefix: string, features: Features) {
   const isVacant = `(e.session IS NULL OR (SELECT 1 FROM ${session} s WHERE s.id = e.session) IS NULL)`
   return {
     isWritable: `SELECT ${IS_WRITABLE} AS is_writable`,
-    /** $1: the candidate id, $2: the session, $3: its life in ms, $4: its lease in ms. */
+    /** $1: the candidate id, $2: the session, $3: its TTL in ms, $4: its lease in ms. */
     join: `INSERT INTO ${session} SELECT $1, $2, ${inMs('$3')}, ceil($4 * 1000) FROM dual WHERE ${IS_WRITABLE}
 ON DUPLICATE KEY UPDATE id = id`,
-    /** $1: the candidate id, $2: the session, $3: its last expiry, $4: its life in ms. */
+    /** $1: the candidate id, $2: the session, $3: its last expiry, $4: its TTL in ms. */
     renew: `UPDATE ${session} SET expires_at = ${inMs('$4')}
 WHERE candidate = $1 AND id = $2 AND ${microsOf('expires_at')} = $3 AND expires_at > ${NOW} AND ${IS_WRITABLE}`,
     /** $1: the session, $2: its expiry, or 0 for any. */

@@ -58,7 +58,7 @@ interface Opening {
 
 export interface ConnectionEvents extends Opening {
   onNotification(payload: string): void
-  /** The connection has ended, and no more notices arrive. May be called twice. */
+  /** The connection has ended, and no more notifications arrive. May be called twice. */
   lost(): void
 }
 
@@ -156,7 +156,7 @@ async function take(pool: PgPool): Promise<OpenClient> {
   const client = await pool.connect()
   // The pool handles errors only while the connection is not lent.
   client.on('error', () => undefined)
-  // The connection is destroyed, because its next user would get our notices.
+  // The connection is destroyed, because its next user would get our notifications.
   const close = async (): Promise<void> => {
     destroySoon(client)
     client.release(true)
@@ -274,7 +274,7 @@ function fromPostgresJs(sql: PostgresJs): ConnectionSource {
   return {
     hasSessions: false,
     connect: async (channel, on) => {
-      // The client listens again by itself after a loss, and may have missed notices.
+      // The client listens again by itself after a loss, and may have missed notifications.
       const listening = sql.listen(channel, on.onNotification, () => on.onNotification(''))
       const unlisten = async (): Promise<void> => (await listening).unlisten()
       // The client listens on one connection, which we cannot replace. After a reconnect, statements do not wait for it.

@@ -58,7 +58,7 @@ async function reportsOf(
   return { arrive, reports }
 }
 
-it('reports missing notices once, even after another connection', async () => {
+it('reports missing notifications once, even after another connection', async () => {
   expect(await reportsOf('always')).toEqual({ arrive: true, reports: [] })
   const unheard = { arrive: false, reports: [expect.stringContaining('PgBouncer in transaction mode')] }
   expect(await reportsOf('never')).toEqual(unheard)

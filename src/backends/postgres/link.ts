@@ -45,7 +45,7 @@ export class PostgresLink {
       const probing = new AbortController()
       o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
       const lost = (): void => {
-        // The probe's notice can no longer arrive, so the next connection repeats the probe.
+        // The probe's notification can no longer arrive, so the next connection repeats the probe.
         if (!probing.signal.aborted && ++losses <= PROBE_REPEATS_MAX) probing.abort()
         o.lost()
         // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
@@ -91,9 +91,9 @@ export class PostgresLink {
   }
 
   /**
-   * Tests whether notices arrive, by sending one over a second connection. A pooler in transaction mode keeps no locks,
-   * and delivers notices only along with the results of statements, so the first connection stays idle meanwhile.
-   * Resolves with undefined if `signal` aborts.
+   * Tests whether notifications arrive, by sending one over a second connection. A pooler in transaction mode keeps no
+   * locks, and delivers notifications only along with the results of statements, so the first connection stays idle
+   * meanwhile. Resolves with undefined if `signal` aborts.
    */
   async #isProbeReceived(
     connection: ListeningConnection,
@@ -136,8 +136,8 @@ export class PostgresLink {
     const isReceived = (await wait()) || (await wait())
     if (signal.aborted) return undefined
     if (isReceived) return true
-    // A notice waits for the previous one's commit, which hangs while a synchronous standby is down. A matching pid
-    // still shows that there is no pooler.
+    // A notification waits for the previous one's commit, which hangs while a synchronous standby is down. A matching
+    // pid still shows that there is no pooler.
     if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return true
     const [cause, fix] = causeAndFix(stage, refusal)
     const effect =

@@ -23,8 +23,8 @@ export const graceMsFor = (loginMs: number, roundTripMs: number): number =>
 
 /**
  * Waits until the process of this leader has died, and frees its elections in token mode. The server does both, so this
- * works even if the sender has died as well. Does nothing if the leader holds no lock. Answers with the notices that
- * were sent, one per line.
+ * works even if the sender has died as well. Does nothing if the leader holds no lock. Answers with the notifications
+ * that were sent, one per line.
  */
 export function succession(prefix: string, id: string, graceMs: number): string {
   const { election } = tablesOf(prefix)

@@ -1,6 +1,6 @@
 /**
  * The tables of `postgres()`. `mandate_store` has one row with the token scope. Its other columns are how earlier
- * versions noticed a failover, and are only read when the first history note is written.
+ * versions noticed a failover, and are only read when the first data-loss marker is written.
  *
  * `mandate_election.seen` is the token that the leader had read before its win. In token mode its bits are inverted.
  *
@@ -15,7 +15,7 @@ export const TIMELINE = 'left(pg_walfile_name(pg_current_wal_lsn()), 8)'
 
 export const microsOf = (time: string): string => `(extract(epoch FROM ${time}) * 1000000)::bigint`
 
-/** The channel for notices. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
+/** The channel for notifications. PostgreSQL allows 63 bytes, and a prefix with a schema may have more. */
 export function channelOf(prefix: string): string {
   return prefix.length <= 63 ? prefix : createHash('sha256').update(prefix).digest('hex').slice(0, 32)
 }

@@ -36,7 +36,7 @@ const ROW = `e.name, e.token::text, e.session, e.holder, e.metadata, e.seen < 0 
 
 export function statementsFor(prefix: string, features: Features) {
   const { store, session, election } = tablesOf(prefix)
-  /** In the format that `Notices.received` reads. */
+  /** In the format that `Notifier.received` reads. */
   const notify = (token: string, by: string, name: string): string =>
     features.notifies
       ? `pg_notify('${channelOf(prefix)}', concat(${token}, ' ', ${by}, ' ', ${name}))`
@@ -67,7 +67,7 @@ FROM (
   LIMIT 1
 ) o LEFT JOIN (${rows}) e ON true LEFT JOIN ${session} s ON s.id = e.session`
 
-  /** $3: the session, $4: its last expiry, $5: its life in ms. */
+  /** $3: the session, $4: its last expiry, $5: its TTL in ms. */
   const renewed = `renewed AS (
   UPDATE ${session} SET expires_at = ${inMs('$5')}
   WHERE id = $3 AND ${microsOf('expires_at')} = $4::bigint AND expires_at > clock_timestamp()
@@ -89,7 +89,7 @@ FROM (
   WHERE excluded.seen IN (e.token, ~e.token)
   RETURNING ${COLUMNS}, ${notify("'-'", 'session', 'name')}
 ) ${view(`SELECT ${COLUMNS} FROM won UNION ALL ${named} WHERE given.name NOT IN (SELECT name FROM won)`, renewedUntil)}`,
-    /** $1: the candidate id, $2: the session, $3: its life in ms, $4: its lease in ms. */
+    /** $1: the candidate id, $2: the session, $3: its TTL in ms, $4: its lease in ms. */
     join: `INSERT INTO ${session} (candidate, id, expires_at, lease)
 VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms') ON CONFLICT (candidate) DO NOTHING`,
     /** $1: the session, $2: its expiry, or 0 for any. */

@@ -93,8 +93,8 @@ interface NodeRedisClient extends Client {
 }
 
 /**
- * Opens one connection for scripts and one for notices. In a cluster both lead to the master of the keys, so the loss of
- * another master closes neither.
+ * Opens one connection for scripts and one for notifications. In a cluster both lead to the master of the keys, so the
+ * loss of another master closes neither.
  */
 export function connect(options: ConnectOptions): Promise<Connection> {
   const { database: client } = options
@@ -142,7 +142,7 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
     }
     const check = checkOf(subscriber, lost)
     const answered = ([answer]: readonly unknown[]): unknown => {
-      // Reconnect, because the former master forwards notices only until it is removed from the cluster.
+      // Reconnect, because the former master forwards notifications only until it is removed from the cluster.
       if (hasMoved()) lost()
       return check(answer)
     }
@@ -199,7 +199,7 @@ function isCluster(database: RedisDatabase): boolean {
 const DISCONNECT_MS = 200
 
 interface Opened extends Pick<Connection, 'run' | 'runHash' | 'command' | 'isSubscribed'> {
-  /** The subscriber connection, which receives the notices. */
+  /** The subscriber connection, which receives the notifications. */
   readonly subscriber: Client
   /** Further connections to close. */
   readonly others?: readonly Closable[] | undefined
@@ -225,8 +225,8 @@ async function overIoRedis(
   open: Open,
   { channel, heard, contact, firstSentinel }: Attempt,
 ): Promise<Opened> {
-  // The client must not reconnect by itself, because it would resend requests in flight and hide that notices were
-  // missed.
+  // The client must not reconnect by itself, because it would resend requests in flight and hide that notifications
+  // were missed.
   const own = {
     lazyConnect: true,
     retryStrategy: null,
@@ -305,7 +305,8 @@ async function overNodeRedis(
 ): Promise<Opened> {
   const given = database as unknown as NodeRedisClient
   const sentinel = 'getSentinelNode' in given ? optionsOf(given) : undefined
-  // Otherwise version 6 follows a provider's maintenance notice to a new socket, and silently drops its subscriptions.
+  // Otherwise version 6 follows a provider's maintenance notification to a new socket, and silently drops its
+  // subscriptions.
   const stay = { maintNotifications: 'disabled' }
   // In the legacy mode of version 4, commands take callbacks.
   const modern = { ...stay, ...(given.options?.legacyMode && { legacyMode: false }) }

@@ -63,12 +63,12 @@ export const scripts = {
   create: `${common}
 if not redis.call('HGET', KEYS[1], 'scope') then put(KEYS[1], 'scope', arg()) end`,
 
-  /** ARGV: candidate id, session, its life in ms, its lease in ms. */
+  /** ARGV: candidate id, session, its TTL in ms, its lease in ms. */
   join: `${timed}
 local candidate, id, forMs, leaseMs = arg(), arg(), arg(), arg()
 put(KEYS[2], candidate, redis.call('HGET', KEYS[2], candidate) or id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(leaseMs * 1000))`,
 
-  /** ARGV: candidate id, session, its last expiry, its life in ms; for each bid: name, token, lower bound, metadata. */
+  /** ARGV: candidate id, session, its last expiry, its TTL in ms; for each bid: name, token, lower bound, metadata. */
   sync: `${timed}
 local scope = redis.call('HGET', KEYS[1], 'scope')
 if not scope then return end

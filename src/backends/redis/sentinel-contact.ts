@@ -12,7 +12,7 @@ const UNAUTHORIZED =
 /** Sentinels tell each other of a failover every two seconds. After this time, every connected sentinel knows of it. */
 const SPREAD_MS = 10_000
 
-/** A connection that subscribes to the notices of a sentinel. */
+/** A connection that subscribes to the notifications of a sentinel. */
 interface Listener {
   ping(): Promise<unknown>
 }
@@ -35,7 +35,9 @@ export class SentinelContact {
   readonly #warnings = new Set<string>()
   readonly #listeners = new Set<Listener>()
   readonly #subscribed = new Set<Listener>()
-  /** For each listener, why its answers prove nothing. A sentinel does not repeat the notices that were missed. */
+  /**
+   * For each listener, why its answers prove nothing. A sentinel does not repeat the notifications that were missed.
+   */
   readonly #failoverSigns = new Map<Listener, string>()
   /** The time at which an interrupted listener subscribed again. */
   readonly #returnedAt = new Map<Listener, number>()
@@ -75,7 +77,9 @@ export class SentinelContact {
     }
   }
 
-  /** Resolves when any sentinel answers a PING. Its notice of a failover would have arrived before that answer. */
+  /**
+   * Resolves when any sentinel answers a PING. Its notification of a failover would have arrived before that answer.
+   */
   confirm(): Promise<void> {
     if (this.#listeners.size === 0) return Promise.resolve()
     return new Promise((resolve, reject) => {

@@ -1,6 +1,6 @@
 /**
- * How long to doubt `ACL not found`. A restarted server does not know a token until it has replayed its log,
- * and agents cache its answer for 30 s.
+ * For how long `ACL not found` counts as temporary. A restarted server does not know a token until it has replayed its
+ * log, and agents cache its answer for 30 s.
  */
 const UNKNOWN_TOKEN_MS = 45_000
 
