@@ -123,8 +123,8 @@ export interface Memo {
    */
   write(election: string, change: MemoChange, o: { readonly signal: AbortSignal }): Promise<unknown>
   /**
-   * Calls `listener` when the election is released, which a writer of its memo does last, and when such a notice may have
-   * been missed. Offer it only if listening costs no requests. Without it, the memo is polled.
+   * Calls `listener` when the election is released, which a writer of its memo does last, and when such a notification
+   * may have been missed. Offer it only if listening costs no requests. Without it, the memo is polled.
    */
   onRelease?(
     election: string,
@@ -135,7 +135,7 @@ export interface Memo {
 
 /** The subscription of `Memo.onRelease`. */
 export interface ReleaseNotices {
-  /** Whether the notices of other processes arrive at present. */
+  /** Whether the notifications of other processes arrive at present. */
   arrive(): boolean
   close(): void | Promise<void>
 }
@@ -272,8 +272,8 @@ export interface Session {
   observe(election: string, on: ObserveEvents): { close(): void }
   /**
    * Present if one renewal covers everything that the session holds. After this call, each renewal is passed to
-   * `told` once, however many elections the session carries, and `CandidacyEvents.renewed` is no longer called. It is
-   * called at most once. Renewals never go back in time, and include those that come with a win.
+   * `listener` once, however many elections the session carries, and `CandidacyEvents.renewed` is no longer called. It
+   * is called at most once. Renewals never go back in time, and include those that come with a win.
    */
   onRenewed?(listener: (renewal: Renewal) => void): void
   /** Present if another process can release the session (`Backend.releaseSession`). */

@@ -48,7 +48,9 @@ export const ON_RIVAL = Symbol('onRival')
 export const HINTS = Symbol('hints')
 
 export interface OwnCampaignOptions extends CampaignOptions {
-  /** Called once for each other leadership that the candidate learns of while it waits. Not every store tells. */
+  /**
+   * Called once for each other leadership that the candidate learns of while it waits. Not every store reports them.
+   */
   readonly [ON_RIVAL]?: () => void
   readonly [HINTS]?: Hints
 }

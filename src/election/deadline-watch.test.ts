@@ -94,7 +94,7 @@ describe('DeadlineWatch', () => {
     expect(armed()).toBe(1)
   })
 
-  it('lookSoon() checks at once', () => {
+  it('checkSoon() checks at once', () => {
     const { clock, watch, deadline, expired } = scene()
     const entry = deadline('a', 1000)
     entry.atMs = clock.monotonicMs()

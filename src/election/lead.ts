@@ -17,7 +17,7 @@ const RETRY_MAX_MS = 30_000
 /** The longest delay while the store is unreachable. After an outage, there may be no leader for this long. */
 const RECONNECT_MAX_MS = 4000
 
-/** Work that has run for this long has recovered, so its next error is news even if it is the same. */
+/** Work that has run for this long has recovered, so its next error is a new failure even if it repeats the last. */
 export const STABLE_AFTER_MS = 60_000
 
 /** The longest delay that a timer supports. */

@@ -9,8 +9,8 @@ const isTimeOut = (error: unknown): boolean =>
 export type Limited = <T>(signal: AbortSignal | undefined, request: () => Promise<T>) => Promise<T>
 
 /**
- * Further requests are queued in order, until their turn comes or their signal aborts. If a request times out and no
- * other was answered in the meantime, the queued requests reject with the same error.
+ * Further requests wait in order, until they may run or their signal aborts. If a request times out and no other was
+ * answered in the meantime, the queued requests reject with the same error.
  */
 export function atMost(count: number): Limited {
   const limiter = new Limiter(count, (signal) => signal?.reason)

@@ -3,7 +3,7 @@ import { intervalsOf, durationFigures, durationProblems } from './durations.ts'
 
 const clientGo = { leaseMs: 15_000, renewDeadlineMs: 10_000, retryMs: 2000 }
 
-describe('paceProblems', () => {
+describe('durationProblems', () => {
   it("accepts client-go's numbers", () => {
     expect(durationProblems(clientGo)).toEqual([])
   })
@@ -20,8 +20,8 @@ describe('paceProblems', () => {
   })
 })
 
-describe('paceFigures', () => {
-  it('reports the tolerances and the cost of a 15/10/2 s pace', () => {
+describe('durationFigures', () => {
+  it('reports the tolerances and the cost of the lease durations 15/10/2 s', () => {
     // Calculated by hand: the validity is 10000 x 0.999 - 1 = 9989. A renewal comes every 3333.3 ms, and an attempt
     // takes 3333.3 ms.
     const figures = durationFigures(clientGo, { maxClockDrift: 0.001, tickMs: 1 })

@@ -58,7 +58,7 @@ export function durationProblems({ leaseMs, renewDeadlineMs, retryMs }: LeaseDur
   return problems
 }
 
-/** What a pace tolerates and costs, not counting round trips. */
+/** What a set of lease durations tolerates and costs, not counting round trips. */
 export interface DurationFigures {
   /** How long the store may refuse requests without ending a leadership. */
   readonly toleratedRefusalMs: number

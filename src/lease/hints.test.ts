@@ -66,7 +66,7 @@ describe('a candidate with a watch that includes the new record', () => {
     expect(the(m.sees(foreign, 2), 'lost').reason).toBe('revoked')
   })
 
-  it('does not doubt its write for a hint without a record', () => {
+  it('wins without another read if a hint without a record arrives during its write', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(null, 0)

@@ -19,7 +19,7 @@ import { isOwn } from './record.ts'
 import type { LeaseRecord, VersionValue } from './record.ts'
 import { first, read, roundUp, stay, stop, write } from './requests.ts'
 
-/** Starts leading after a write that was applied in time. `doubted` means that the record may have changed since. */
+/** Starts leading after a write that was applied in time. With `mayHaveChanged`, the record may differ by now. */
 export function lead<V extends VersionValue>(
   state: LeaseState<V>,
   grant: Grant<V>,

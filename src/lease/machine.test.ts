@@ -476,7 +476,7 @@ describe('leaving', () => {
     expect(freeing(m.state(), found, undefined)).toEqual(released)
   })
 
-  it('has nothing to clean up once another holder has replaced the version that its lost write expects', () => {
+  it('has nothing to clean up after an unanswered write if a rival has taken the record since', () => {
     const m = machine()
     m.input({ type: 'start' })
     m.sees(null, 0)

@@ -73,7 +73,7 @@ export class Decisions {
   /** When this process last became leader, in ms since 1970. */
   #leadsSinceMs = 0
   #isDeciding = false
-  /** The request that `#look` sent last. After an error, it is the one that failed. */
+  /** The request that `#poll` sent last. After an error, it is the one that failed. */
   #request: 'read' | 'write' = 'read'
   #wake = new AbortController()
   readonly #failures: MemoFailures

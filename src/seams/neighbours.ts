@@ -21,8 +21,8 @@ export interface DeadNeighbour {
 }
 
 /**
- * The other processes on this machine. Only one that can never run again is reported as dead. Every doubt and every
- * failure is silent, because the lease frees the elections anyway.
+ * The other processes on this machine. Only one that can never run again is reported as dead. Uncertain cases and
+ * failures are not reported, because the lease frees the elections anyway.
  */
 export interface Neighbours {
   openSlot(): NoteSlot

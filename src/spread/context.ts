@@ -19,7 +19,7 @@ export interface ReplicaContext {
   readonly plan: Plan | undefined
   /** Ends `lead()` with this error. */
   readonly fail: (error: unknown) => void
-  /** Logs a sentence about this replica. `news` is the part that follows its name. */
+  /** Logs a sentence about this replica. `message` is the part that follows its name. */
   readonly log: (level: 'info' | 'warn', message: string) => void
 }
 

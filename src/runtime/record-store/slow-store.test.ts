@@ -1,4 +1,4 @@
-/** A store that answers slowly, with the default pace of Kubernetes: a deadline of 10 s and attempts of 3.3 s. */
+/** A slow store, with the default lease durations of Kubernetes: a deadline of 10 s and attempts of 3.3 s. */
 import { expect, it } from 'vitest'
 import { fakeLeaseServer, type FakeRequest } from '../../../test/support/fake-lease-store.ts'
 import { recordSession } from '../../../test/support/record-session.ts'

@@ -42,7 +42,7 @@ describe('a driver that reports a loss', () => {
 })
 
 describe('a driver that has to wait', () => {
-  it('tells the candidate once, and never a leader', async () => {
+  it('reports the wait to a candidate once, and never to a leader', async () => {
     const store = new ScriptedStore()
     store.enter('standby')
     await store.pass(0)
@@ -53,7 +53,7 @@ describe('a driver that has to wait', () => {
     expect(store.story).toEqual(['acquire standby', 'waiting standby', 'acquire e', 'won e 1'])
   })
 
-  it('tells the candidate that its rival is alive, but not after the win', async () => {
+  it('reports to the candidate that its rival is alive, but not after the win', async () => {
     const store = new ScriptedStore()
     const rivals: string[] = []
     store.enter('e', { rivalIsAlive: ({ id }) => void rivals.push(id) })

@@ -13,7 +13,7 @@ describe("an operator's handover request", () => {
     expect(await (await new ScriptedStore().requestHandover(7n, null)).answer).toBeUndefined()
   })
 
-  it('reaches the leader without a question to the store if it names no successor', async () => {
+  it('reaches the leader without querying the store if it names no successor', async () => {
     const store = new ScriptedStore()
     await store.win(7n)
     const { answer } = await store.requestHandover(7n, null)

@@ -268,7 +268,7 @@ export class ManagedCandidacy implements Candidacy {
 
   #lost(reason: LossReason | undefined, cause: unknown): void {
     if (this.#isAcquiring()) this.#isLost = true
-    // The caller has not been told of this win, so it has lost nothing, and the campaign continues.
+    // This win has not been reported yet, so the caller has lost nothing, and the campaign continues.
     if (this.#state.is === 'granted') {
       this.#state = { is: 'asking' }
       // Runs after the driver's call has returned, because the driver may still have to remove the old entry.

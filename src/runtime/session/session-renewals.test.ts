@@ -25,7 +25,7 @@ describe('a session that the runtime renews', () => {
     expect(renewals).toBe(1)
   })
 
-  it('tells a leader of a renewal, unless a listener hears of it for the whole session', async () => {
+  it('reports a renewal to a leader, unless the whole session has an onRenewed listener', async () => {
     const store = new ScriptedStore({ renew: () => Promise.resolve(LEASE_MS) })
     const heard: string[] = []
     await store.win(1n, 'e', { renewed: () => void heard.push('leader') })
@@ -36,7 +36,7 @@ describe('a session that the runtime renews', () => {
     expect(heard).toEqual(['leader', 'session'])
   })
 
-  it('tells its candidates since when renewals have failed, until one succeeds', async () => {
+  it('reports to its candidates since when renewals have failed, until one succeeds', async () => {
     let isDown = true
     const store = new ScriptedStore({
       grantedMs: 900,

@@ -69,8 +69,9 @@ export class ProcessTree {
   }
 
   /**
-   * Signals the group, and then each `timeout` of the command's session as soon as nobody else is going to. A shell that
-   * starts a program after the signal is running its trap, and may want to stop a background job only after that.
+   * Signals the command's process group. A `timeout` program has a group of its own, so this then signals each one in
+   * the command's session, once `isLeftToUs` finds that its parent will not. A shell that starts a program after the
+   * signal is running its trap, and may want to stop a background job only after that.
    */
   async stop(signal: NodeJS.Signals): Promise<void> {
     this.signalGroup(signal)

@@ -18,7 +18,7 @@ export interface Overview extends Partial<StoredWork> {
     readonly reason: string | null
     /** The ids of the other candidates, as far as they are known. */
     readonly waiting: readonly string[]
-    /** Undefined if the backend does not tell. */
+    /** Undefined if the backend does not report it. */
     readonly lease?: Pick<ElectionReport, 'exclusivity' | 'heldMs' | 'expiresInMs'> | undefined
     /** The election is only listed, and this process accepts no operator requests for it. */
     readonly isForeign?: boolean
