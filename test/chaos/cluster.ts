@@ -22,7 +22,7 @@ const command = join(
   dirname(createRequire(import.meta.url).resolve('mandate/package.json')),
   'bin/mandate.js',
 )
-/** A cluster without a majority of its disks starts over after ten seconds and the longest lease. */
+/** A cluster without a majority of its disks reinitializes after ten seconds and the longest lease. */
 const LED_WITHIN_MS = 60_000
 const OPERATOR_AFTER_MS = 20_000
 /** A replica that stops may wait for eight seconds until another one votes. */

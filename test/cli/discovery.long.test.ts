@@ -36,7 +36,7 @@ it('processes without data folders are replaced one by one, and a leadership goe
     'each to say what it waits for',
     () => runs.map((each) => each.stderr).join('\n'),
   )
-  // The cluster begins after the lease, which is longer than the 10 s that the command allows for a founding.
+  // The cluster begins after the lease, which is longer than the 10 s that the command allows for a bootstrap.
   const { answer, stderr: output } = await ask('bootstrap')
   expect(answer).toMatchObject({ founded: true, problem: null })
   expect(output).toContain('the cluster begins in about 12 s')
@@ -83,7 +83,7 @@ it('voters with data folders that never return are given up by hand', async () =
   expect((await ask('status')).code).toBe(0)
 })
 
-it('after recover with too few replicas, a spare founds the next cluster with a later replica', async () => {
+it('after recover with too few replicas, a spare bootstraps the next cluster with a later replica', async () => {
   const { ports, run, ask } = await plan(5, { hasDisks: true })
   const voters = ports.slice(0, 3).map(run)
   const survivor = await leading(voters)

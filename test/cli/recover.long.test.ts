@@ -8,7 +8,7 @@ import { Cluster, peerIds } from './cluster.ts'
 import { test } from './staged.ts'
 
 describe.each(['raft', 'paxos', 'bully'])('recover with %s', { concurrent: true }, (engine) => {
-  test('the last peer gives up the others, and founds a cluster with one that has no data', async ({
+  test('the last peer gives up the others, and bootstraps a cluster with one that has no data', async ({
     stage,
   }) => {
     const cluster = await Cluster.plan(stage, '?timing=fast', engine)

@@ -19,7 +19,7 @@ export interface Store {
   dequeue(session: string, queue: string): Promise<'removed' | 'absent'>
   /** The entries, oldest first. */
   list(queue: string): Promise<readonly Entry[]>
-  /** Calls `look` after a change, and in intervals without one. */
+  /** Calls `check` after a change, and in intervals without one. */
   watch(queue: string, check: () => void): { close(): void }
   /** Ends the connection. Calls under way reject. */
   close(): Promise<void>

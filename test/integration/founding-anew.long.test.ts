@@ -32,7 +32,7 @@ async function nextToken(backend: RaftBackend): Promise<bigint> {
   return token
 }
 
-it('a grown cluster starts over by itself when all peers run again, and its tokens rise', async () => {
+it('a grown cluster reinitializes by itself when all peers run again, and its tokens rise', async () => {
   stage = new Loopback()
   const all = await peerTable('a', 'b', 'c', 'd', 'e')
   const { d: _d, e: _e, ...first } = all
@@ -50,7 +50,7 @@ it('a grown cluster starts over by itself when all peers run again, and its toke
   expect(await nextToken(client)).toBeGreaterThan(token)
 })
 
-it('a peer that starts over still waits for the lease of its unhealthy candidate', async () => {
+it('a peer that reinitializes still waits for the lease of its unhealthy candidate', async () => {
   const LEASE_MS = 12_000
   stage = new Loopback()
   const peers = await peerTable('a', 'b', 'c')

@@ -126,7 +126,7 @@ describe('a leader', () => {
     await expect.poll(() => next.leadership?.isValid(), { timeout: 20_000 }).toBe(true)
   })
 
-  it('that died with its warden more than a lease ago is gone at the first look', async () => {
+  it('that died with its warden more than a lease ago is gone at the first read', async () => {
     await leads()
     await leader.ticket()
     leader.kill('SIGKILL')

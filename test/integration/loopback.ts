@@ -67,7 +67,7 @@ export class Loopback {
   }
 }
 
-/** Polls until `look` returns a value. The limit is generous, because the machine may be busy with other tests. */
+/** Polls until `check` returns a value. The limit is generous, because the machine may be busy with other tests. */
 export async function eventually<T>(
   what: string,
   check: () => T | undefined | Promise<T | undefined>,

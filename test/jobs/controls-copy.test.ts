@@ -30,7 +30,7 @@ test("a read that the replica's own pause has overtaken is not mistaken for a lo
   expect(world.failures).toEqual([])
 })
 
-test('a notice that arrives during a read is followed by another read, so a trigger waits for no poll', async () => {
+test('a notification during a read causes another read, so a trigger waits for no poll', async () => {
   const world = testWorld({ onDatabase: true })
   const a = startNightly(world, 'a')
   await world.pass(3000)

@@ -107,7 +107,7 @@ test('a crashed run is still reported within about a lease, and all standbys the
   expect(await requestsIn(LEASE_MS)).toBeLessThanOrEqual(4 * replicas.length)
 })
 
-test('where notices arrive, three idle replicas send at most 40 requests a minute, and a trigger waits for no poll', async () => {
+test('with notifications, 3 idle replicas send at most 40 requests a minute and triggers need no poll', async () => {
   const { clock, requestsIn, triggerDelay } = await fleet(3)
   // Each process sweeps the store once soon after its start.
   await clock.advanceAsync(180_000)
@@ -115,12 +115,12 @@ test('where notices arrive, three idle replicas send at most 40 requests a minut
   expect(await triggerDelay()).toBeLessThan(50)
 })
 
-test('where no notices arrive, a trigger waits for at most one poll of 2 s', async () => {
+test('without notifications, a trigger waits for at most one poll of 2 s', async () => {
   const { triggerDelay } = await fleet(1, { hasNotifications: false })
   for (let round = 0; round < 3; round++) expect(await triggerDelay()).toBeLessThan(2100)
 })
 
-test('a lost notice delays a trigger by at most 10 s', async () => {
+test('a lost notification delays a trigger by at most 10 s', async () => {
   const { server, triggerDelay } = await fleet(1)
   server.listeners.clear()
   expect(await triggerDelay()).toSatisfy((ms: number) => ms > 50 && ms < 10_100)

@@ -102,7 +102,7 @@ describe('a job that is forgotten during a rolling deploy', () => {
     expect(world.store.memo('jobs.jobs.controls')).not.toContain('forget')
   })
 
-  test('is listed after that hour even if an earlier release has erased its mark', async () => {
+  test('is listed after that hour even if an earlier release has erased its tombstone', async () => {
     const { world } = await deploying()
     await passUntil(world, at(3.5))
     world.space.arbiter.memos.delete('jobs.jobs.controls')
@@ -199,7 +199,7 @@ describe('forget()', () => {
     expect(isListed(world)).toBe(false)
   })
 
-  test('keeps one mark for each of the last 200 jobs', () => {
+  test('keeps one tombstone for each of the last 200 jobs', () => {
     const jobs = [...Array.from({ length: 201 }, (_, index) => `${index}`), '200']
     const controls = jobs.reduce(
       (all, job) => withTombstone(all, emptyRecord(job), START),
@@ -209,7 +209,7 @@ describe('forget()', () => {
     expect(['0', '1', '200'].map(typesOf)).toEqual([['pause'], ['forget'], ['forget']])
   })
 
-  test('keeps at most 30 kB of marks, which do not stop a lost pause from being restored', () => {
+  test('keeps at most 30 kB of tombstones, which do not stop a lost pause from being restored', () => {
     const jobs = Array.from({ length: 200 }, (_, index) => `${index}`.padStart(200, 'x'))
     const marks = jobs.reduce((all, job) => withTombstone(all, emptyRecord(job), START), NO_CONTROLS)
     const sighting = (controls: Controls) => ({

@@ -1,4 +1,4 @@
-/** Jobs on a database that sends no notices, such as PostgreSQL behind PgBouncer. */
+/** Jobs on a database that sends no notifications, such as PostgreSQL behind PgBouncer. */
 import { expect, onTestFinished, test } from 'vitest'
 import { createJobs } from '../../src/jobs/index.ts'
 import { pause } from '../../src/waiting/pause.ts'

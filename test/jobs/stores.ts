@@ -35,7 +35,10 @@ export function memoryStore(space: MemorySpace): Store {
   }
 }
 
-/** The database driver on a model server. Unlike the memory backend, it sends notices and shows a standby who has won. */
+/**
+ * The database driver on a model server. Unlike the memory backend, it sends notifications and shows a standby who has
+ * won.
+ */
 export function databaseStore(serverClock: ManualClock, random: Random): Store {
   const server = new ModelServer(serverClock)
   const links = new Map<Backend, { process: ModelProcess; replyMs: number; repliesToLose: number }>()

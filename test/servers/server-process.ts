@@ -86,7 +86,7 @@ export class ServerProcess {
     return this.#reported.slice(-30).join('\n')
   }
 
-  /** Polls until `look` is true. Fails with the server's output if the server ends before, or takes too long. */
+  /** Polls until `check` is true. Fails with the server's output if the server ends before, or takes too long. */
   async until(what: string, check: () => Promise<boolean>, withinMs = 120_000): Promise<void> {
     const endMs = performance.now() + withinMs
     for (;;) {

@@ -1,7 +1,7 @@
 /**
  * The conformance suite with a real Consul. Its shortest session lives 10 s and ends after 20 s. So every session here
- * has a linked check of 3 s (`checkMs`). `expiry.test.ts` tests the end of a session without one. The cases share a
- * server, each with a prefix of its own, except those that restart it.
+ * has a linked check of 3 s (`checkMs`). `faults.long.test.ts` tests the end of a session without one. The cases share
+ * a server, each with a prefix of its own, except those that restart it.
  */
 import { afterAll, beforeAll, describe, it } from 'vitest'
 import { consul } from '../../../src/backends/consul.ts'

@@ -26,7 +26,7 @@ playFaults({
         run('DELETE FROM mandate_session WHERE id IN (SELECT session FROM mandate_election)'),
       deleteKey: async () => {
         await run('DELETE FROM mandate_election')
-        // Without notices, the leader reads twice in each lease.
+        // Without notifications, the leader reads twice in each lease.
         await pause(leaseMs)
       },
       leader: () =>

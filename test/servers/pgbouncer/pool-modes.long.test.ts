@@ -1,4 +1,4 @@
-/** With a pooler that lends a connection for one transaction, notices and locks are lost. */
+/** With a pooler that lends a connection for one transaction, notifications and locks are lost. */
 import { Client, Pool } from 'pg'
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, expect, it } from 'vitest'

@@ -26,7 +26,7 @@ const candidate = (options: PostgresOptions) =>
     backend: postgres({ leaseMs: 10_000, onBackgroundFailure: () => undefined, ...options }),
   })
 
-/** The second candidate leads as soon as the first one resigns, because its notice arrives. */
+/** The second candidate leads as soon as the first one resigns, because its notification arrives. */
 async function handsOver(options: PostgresOptions): Promise<void> {
   const [first, second] = [candidate(options), candidate({ ...options, database: server.url })]
   const leadership = await first.campaign()

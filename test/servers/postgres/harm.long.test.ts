@@ -133,7 +133,7 @@ describe('postgres()', () => {
     await Promise.all([pool.end(), proxy!.close()])
   })
 
-  it('elects no leader for the longest lease of any candidate after the history changed', async () => {
+  it('elects no leader for the longest lease of any candidate after a failover that lost a win', async () => {
     const patient = candidate({ prefix: 'restored', leaseMs: 4000 })
     await patient.campaign()
     // Simulates a failover that lost the win.

@@ -138,7 +138,7 @@ it('reports its name, its version and its clock to `mandate doctor`', async () =
 it.each([
   ['a wrong password', 'old', { code: 'UNAUTHORIZED' }],
   ['missing rights', 'pw', { code: 'FORBIDDEN', message: expect.stringContaining('+cluster|slots') }],
-])('a cluster client of ioredis tells %s', async (_, password, expected) => {
+])('a cluster client of ioredis reports %s', async (_, password, expected) => {
   await node.operator.call('ACL', 'SETUSER', 'billing', 'on', '>pw', '+info', '+ping')
   const database = new Cluster([node.url], {
     lazyConnect: true,
@@ -162,7 +162,7 @@ it.each<[string, (port: number) => RedisDatabase]>([
   await election.close()
 })
 
-it('a cluster of redis tells that the master rejects the credentials which its root node accepts', async () => {
+it('a cluster of redis reports that the master rejects the credentials which its root node accepts', async () => {
   await node.operator.call('ACL', 'SETUSER', 'rooted', 'on', '>pw', '+@all')
   const database = createCluster({
     rootNodes: [{ url: `redis://rooted:pw@${node.address}` }],

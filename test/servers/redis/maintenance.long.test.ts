@@ -75,7 +75,7 @@ it.each(Object.entries(clients))(
     const provider = await providerOf(store)
     const database = create(provider.address)
     await store.age(name)
-    // Without a notice, the standby would wait for longer than the test lasts.
+    // Without a notification, the standby would wait for longer than the test lasts.
     const options = { prefix: name, leaseMs: 3_600_000, onBackgroundFailure: () => undefined }
     const electionOn = (backend: ReturnType<typeof redis>) => {
       onTestFinished(() => backend.close())
@@ -98,7 +98,7 @@ it.each(Object.entries(clients))(
     expect(await won).toBe('won')
     await standby.close()
 
-    // The application's own client still asks for the notices.
+    // The application's own client still asks for maintenance notifications.
     await database.connect()
     onTestFinished(() => database.destroy())
     expect(provider.informed.size).toBeGreaterThan(0)

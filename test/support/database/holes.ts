@@ -8,7 +8,7 @@ import type { ModelProcess } from './model-process.ts'
  */
 export class Holes {
   readonly #leaseMs: number
-  /** The true times at which the server last renewed each process's session, and last told it the time. */
+  /** The true times at which the server last renewed each process's session, and last sent it the time. */
   readonly #renewedAtMs = new Map<ModelProcess, number>()
   readonly #readAtMs = new Map<ModelProcess, number>()
   /** The token that each process last read in each row. */

@@ -6,7 +6,10 @@ import type { ModelProcess } from './model-process.ts'
 import type { ModelServer } from './model-server.ts'
 import { LEASE_MS } from './scene.ts'
 
-/** After the last fault: a dead leader's lease, a doubt, and a winner that gives up and leaves another doubt. */
+/**
+ * After the last fault: a dead leader's lease, the wait after a sign of data loss, and a winner that gives up and
+ * causes another such wait.
+ */
 const VACANCY_MAX_MS = 4 * LEASE_MS
 /** A process notices within a lease that it has been harmed, and may spend another one waiting after its win. */
 const HARM_MS = 2 * LEASE_MS
@@ -46,7 +49,7 @@ export class Judge {
     this.#calmFromMs = Math.max(this.#calmFromMs, this.#nowMs + forMs)
   }
 
-  /** A process waits in vain for the answer to a request. It is far more patient while it connects. */
+  /** A process waits in vain for the answer to a request. Its timeout is far longer while it connects. */
   timesOut(operation: keyof ElectionTable): void {
     this.disturbed(operation === 'prepare' || operation === 'create' ? START_MS : REQUEST_MS)
   }

@@ -81,8 +81,8 @@ export class ModelProcess {
 
   /**
    * Gives `fate` to one request: the next of this operation, after `skip` others. Renewals, bids and reads are all
-   * `sync`, and a history note is a `swap`. Resolves when that request is sent. Use `then` to act at that very moment,
-   * because `within()` may let up to 5 ms more pass.
+   * `sync`, and writing the data-loss marker is a `swap`. Resolves when that request is sent. Use `then` to act at that
+   * very moment, because `within()` may let up to 5 ms more pass.
    */
   next(operation: keyof ElectionTable, fate: Fate = {}, { skip = 0 } = {}): Promise<void> {
     const usual = this.fate
@@ -106,7 +106,7 @@ export class ModelProcess {
     this.#isCut = false
   }
 
-  /** Gets a new connection without a break, which wakes all that listen for notices. */
+  /** Gets a new connection without a break, which wakes all that listen for notifications. */
   reconnect(): void {
     this.#notifier?.received()
   }

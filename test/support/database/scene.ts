@@ -33,7 +33,10 @@ export function scene(kind: ServerKind = {}) {
   return { clock, server, start, within, lead, leadMany }
 }
 
-/** A scene with two processes that have had no doubt for several leases. `a` leads `third`, and `b` leads `other`. */
+/**
+ * A scene with two processes that have seen no sign of data loss for several leases. `a` leads `third`, and `b` leads
+ * `other`.
+ */
 export async function twoProcesses(kind: ServerKind = {}) {
   const stage = scene(kind)
   const [a, b] = [stage.start('a'), stage.start('b')]

@@ -15,7 +15,10 @@ const LEASE_MS = 2000
 /** The lease of all candidates for `LONG`, which have processes of their own. */
 const LONG_LEASE_MS = 8 * LEASE_MS
 const LONG = 'time-long'
-/** After the last fault: a dead leader's lease, a doubt, and a winner that gives up and leaves another doubt. */
+/**
+ * After the last fault: a dead leader's lease, the wait after a sign of data loss, and a winner that gives up and
+ * causes another such wait.
+ */
 const VACANCY_MAX_MS = 4 * LEASE_MS
 const FAULTS = 12
 /** A server without an identity is assumed to be unreachable for two beats during a failover. */

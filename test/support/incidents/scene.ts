@@ -77,7 +77,7 @@ export class Observer {
     return { problems, signs: signsIn(metrics, name) }
   }
 
-  /** Waits until it tells this truth about `name`. */
+  /** Waits until its verdict on `name` matches this truth. */
   tells(name: string, { problems, signs }: Truth): Promise<void> {
     return eventually(async () =>
       expect(await this.verdictOn(name)).toEqual({ problems: matching(problems), signs }),
@@ -154,7 +154,7 @@ export class Scene {
     return this.#stage.finish(['status', ...args, '--check', '--json'], this.#store.reader)
   }
 
-  /** Waits until the observers and a fresh `status --check` all tell this truth. */
+  /** Waits until the observers and a fresh `status --check` all report this truth. */
   async expect(truth: Truth, { needsName = false } = {}): Promise<void> {
     await this.observer.tells(this.name, truth)
     if (!needsName) await this.#wholeStore?.tells(this.name, truth)

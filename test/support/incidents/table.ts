@@ -1,6 +1,6 @@
 /**
  * The table of incidents, which runs on every backend that processes can share. Each row brings about a known truth
- * with real replicas, checks that `status --check`, `/metrics` and `/ui` tell it, and checks again after the repair.
+ * with real replicas, checks that `status --check`, `/metrics` and `/ui` report it, and checks again after the repair.
  */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { Stage } from '../../cli/processes.ts'
