@@ -8,7 +8,7 @@
 import type { Dismissal } from './controls.ts'
 import { isSameAttempt, standingFailure } from './dismissal.ts'
 import { entryOf, listedRecordOf, recordOf, type ListedJob } from './record.ts'
-import { isTime, rowOf, withEnd, type StoredJob } from './stored-job.ts'
+import { isTime, readRow, rowOf, withEnd, type StoredJob } from './stored-job.ts'
 
 export interface StoredCommand extends StoredJob {
   /** From `--overdue-after`. It lasts until the next run begins. */
@@ -87,7 +87,7 @@ export function withCommandForgotten(record: StoredCommand, nowMs: number): Stor
 function dismissalsIn({ job, history = [] }: StoredCommand): readonly Dismissal[] {
   return history.flatMap((row) => {
     const { tick, triggered, attempt } = entryOf(row)
-    const at = row[8]
+    const at = readRow(row).dismissedAt
     return isTime(at) ? { type: 'dismiss', job, at, tick, triggered, attempt } : []
   })
 }

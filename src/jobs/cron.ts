@@ -4,7 +4,7 @@ import type { JobWork } from './attempt.ts'
 import { isGone, withoutForgottenTicks } from './tombstones.ts'
 import type { Job } from './job.ts'
 import { DEPLOY_MS } from './listing.ts'
-import { hasBegun, openKind, type StoredJob } from './stored-job.ts'
+import { hasBegun, openKind, readRow, type StoredJob } from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** The share of the time in which a tick can still begin that it may spend waiting for its wave. */
@@ -88,9 +88,9 @@ export class CronTicks {
   #yieldsAt(tick: number, previousTick: number): boolean {
     const { record, election } = this.#job.deps
     const { history, replica } = record.newest
-    const [, outcome, , , , durationMs] = history?.find((row) => row[7] === 'tick') ?? []
+    const last = history?.map(readRow).find(({ kind }) => kind === 'tick')
     const isFrequent = Math.max(tick - previousTick, this.#timetable.next(tick) - tick) <= FREQUENT_MS
-    const isQuick = outcome === 'succeeded' && (durationMs ?? Infinity) < STAND_BY_AFTER_MS
+    const isQuick = last?.outcome === 'succeeded' && (last.durationMs ?? Infinity) < STAND_BY_AFTER_MS
     return isFrequent && isQuick && replica !== election.candidateId
   }
 

@@ -2,7 +2,7 @@
 import { hideStoredSecrets } from '../input/stored-error.ts'
 import { activePause, type JobControls } from './controls.ts'
 import { dismissalOf } from './dismissal.ts'
-import { RUN_KINDS, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
+import { readRow, RUN_KINDS, runIn, type HistoryRow, type JobOutcome, type StoredJob } from './stored-job.ts'
 
 /** A run that has ended, or a tick that was missed. */
 export interface JobHistoryEntry {
@@ -110,7 +110,7 @@ export function recordOf(stored: StoredJob, controls: JobControls): JobRecord {
 }
 
 export function entryOf(row: HistoryRow): JobHistoryEntry {
-  const [tick, outcome, replica, attempt, startedAt, durationMs, error, kind] = row
+  const { tick, outcome, replica, attempt, startedAt, durationMs, error, kind } = readRow(row)
   return {
     tick,
     outcome,

@@ -42,7 +42,7 @@ export interface StoredRun {
   readonly isFinal?: true | undefined
 }
 
-/** A tuple, because the record is written twice for each run. */
+/** A tuple, because the record is written twice for each run. `readRow()` gives its fields by name. */
 export type HistoryRow = readonly [
   tick: number,
   outcome: JobOutcome,
@@ -127,6 +127,11 @@ export function isTime(value: unknown): value is number {
   return typeof value === 'number' && !Number.isNaN(new Date(value).getTime())
 }
 
+export function readRow(row: HistoryRow) {
+  const [tick, outcome, replica, attempt, startedAt, durationMs, error, kind, dismissedAt] = row
+  return { tick, outcome, replica, attempt, startedAt, durationMs, error, kind, dismissedAt }
+}
+
 export function runIn(record: StoredJob, kind: RunKind): StoredRun {
   return kind === 'tick' ? record : (record.trigger ?? NO_RUN)
 }
@@ -156,10 +161,10 @@ export function accountedTick({ tick, pausedTick }: StoredJob): number | null {
 
 /** The attempts at `tick` that the record still shows. */
 export function attemptsAt(record: StoredJob, tick: number): Pick<StoredRun, 'replica' | 'attempt'>[] {
-  const rows = (record.history ?? []).filter((row) => row[0] === tick && row[7] === 'tick')
+  const rows = (record.history ?? []).map(readRow).filter((row) => row.kind === 'tick' && row.tick === tick)
   return [
     ...(record.tick === tick ? [record] : []),
-    ...rows.map(([, , replica, attempt]) => ({ replica, attempt })),
+    ...rows.map(({ replica, attempt }) => ({ replica, attempt })),
   ]
 }
 
@@ -209,8 +214,12 @@ export function withLateEnd(record: StoredJob, started: StoredJob, end: RunEnd, 
   if (run.token === own.token && run.outcome === 'running') return withEnd(record, late, kind)
   const isLatest = openKind(record) === undefined && runsEndedIn(record) === runsEndedIn(started) + 1
   if (!isLatest || end.endedAt === null) return record
-  const isGuessRow = ([tick, , , attempt, , durationMs, , rowKind]: HistoryRow): boolean =>
-    tick === own.tick && attempt === own.attempt && rowKind === kind && durationMs === null
+  const isGuessRow = (stored: HistoryRow): boolean => {
+    const row = readRow(stored)
+    return (
+      row.tick === own.tick && row.attempt === own.attempt && row.kind === kind && row.durationMs === null
+    )
+  }
   const countsOf = (ended: StoredJob) => (end.outcome === 'interrupted' ? record : ended).counts
   if (run.token === own.token && isGuess(run)) {
     const ended = withEnd(
@@ -233,7 +242,7 @@ export function withoutFurtherAttempts(record: StoredJob, kind: RunKind): Stored
 
 /** `ticks` is sorted and not empty. They get one row in the history, so that an outage does not push out the runs. */
 export function withMissed(record: StoredJob, ticks: readonly number[]): StoredJob {
-  const history = record.history?.filter(([, outcome], index) => index > 0 || outcome !== 'missed')
+  const history = record.history?.filter((row, index) => index > 0 || readRow(row).outcome !== 'missed')
   const missed: StoredJob = { ...atTick(record, ticks.at(-1)!), outcome: 'missed', history }
   return withOutcome(missed, 'tick', 'missed', ticks.length)
 }
