@@ -6,16 +6,23 @@ import type { JobDeps } from './job-deps.ts'
 /** How long a rolling deploy may take, during which old replicas still have the jobs of the previous version. */
 export const DEPLOY_MS = 3_600_000
 
+/**
+ * A job that is forgotten while this replica still has it stays off the list, because the replica is then probably being
+ * replaced. A job of `cron()` or `every()` returns at `untilMs` on the monotonic clock, and a job of `run()` with its
+ * next call, however long that takes.
+ */
+type ListingState =
+  | { readonly is: 'listed' }
+  | { readonly is: 'unlisted-until'; readonly untilMs: number }
+  | { readonly is: 'unlisted-until-called' }
+
 /** All changes happen in the background, and after a failure the next run tries again. */
 export class Listing {
   readonly #deps: JobDeps
-  /** The id of the latest tombstone, or 0. Undefined until a job of `cron()` or `every()` has read the controls. */
-  #knownTombstone: number | undefined
-  /**
-   * On the monotonic clock. It is set when a tombstone appears, because this replica is then probably being replaced. A
-   * job of `run()` waits for its next call instead, however long that takes.
-   */
-  #unlistedUntilMs: number | undefined
+  #state: ListingState = { is: 'listed' }
+  /** True once a job of `cron()` or `every()` has read the controls. A job of `run()` is never registered. */
+  #isRegistered = false
+  #knownTombstoneId: number | undefined
 
   constructor(deps: JobDeps) {
     this.#deps = deps
@@ -23,17 +30,21 @@ export class Listing {
 
   /** Call it after the first read, so that a tombstone from before the registration is not taken for a new one. */
   registered(): void {
-    this.#knownTombstone = this.#tombstone?.id ?? 0
-    this.#unlistedUntilMs = undefined
+    this.#isRegistered = true
+    this.#knownTombstoneId = this.#tombstone?.id
+    this.#state = { is: 'listed' }
     this.#deps.list.add(this.#deps.job, { mayBeMissing: true })
   }
 
   controlsChanged(): void {
     const id = this.#tombstone?.id
-    if (id === undefined || id === this.#knownTombstone) return
-    if (this.#knownTombstone === undefined) return void (this.#unlistedUntilMs = Infinity)
-    this.#knownTombstone = id
-    this.#unlistedUntilMs = this.#deps.backend.env.clock.monotonicMs() + DEPLOY_MS
+    if (id === undefined || id === this.#knownTombstoneId) return
+    if (this.#isRegistered) {
+      this.#knownTombstoneId = id
+      this.#state = { is: 'unlisted-until', untilMs: this.#deps.backend.env.clock.monotonicMs() + DEPLOY_MS }
+    } else {
+      this.#state = { is: 'unlisted-until-called' }
+    }
   }
 
   /** Call it after winning the election. `isRequested` says that a caller of `run()` wants the job. */
@@ -47,9 +58,9 @@ export class Listing {
     const tombstone = this.#tombstone
     if (this.#staysUnlisted && !isRequested) return
     // Earlier releases erase tombstones.
-    if (tombstone !== undefined || this.#unlistedUntilMs !== undefined)
+    if (tombstone !== undefined || this.#state.is !== 'listed')
       this.#deps.list.add(this.#deps.job, { mayBeMissing: true })
-    this.#unlistedUntilMs = undefined
+    this.#state = { is: 'listed' }
     if (tombstone !== undefined) this.#update((all) => withoutTombstone(all, tombstone))
   }
 
@@ -66,7 +77,9 @@ export class Listing {
   }
 
   get #staysUnlisted(): boolean {
-    return this.#deps.backend.env.clock.monotonicMs() < (this.#unlistedUntilMs ?? -Infinity)
+    const state = this.#state
+    if (state.is === 'unlisted-until') return this.#deps.backend.env.clock.monotonicMs() < state.untilMs
+    return state.is === 'unlisted-until-called'
   }
 
   #update(change: (controls: Controls) => Controls): void {
