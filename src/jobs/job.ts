@@ -23,6 +23,12 @@ import { accountedTick, type StoredJob } from './stored-job.ts'
 import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
+/** What a decision rests on: the record as this replica remembers it, or the result of a read. */
+type RecordView =
+  | { readonly view: 'remembered' }
+  | { readonly view: 'read'; readonly sentAtMs: number }
+  | { readonly view: 'unreadable'; readonly error: unknown }
+
 export class Job {
   readonly deps: JobDeps
   readonly runner: Runner
@@ -90,11 +96,12 @@ export class Job {
   }
 
   /** Decides anew after any event, and enters or leaves the election accordingly. */
-  advance(view: Exclude<View, 'held'> = 'remembered', nowMs?: number, readError?: unknown): void {
+  advance(record: RecordView = { view: 'remembered' }): void {
     if (this.closing.aborted) return
-    const step = this.#decide(this.#facts(view, nowMs), readError)
+    const facts = this.#facts(record.view, record.view === 'read' ? record.sentAtMs : undefined)
+    const step = this.#decide(facts, record.view === 'unreadable' ? record.error : undefined)
     if (step.is === 'campaign') this.#campaigning ??= this.#campaign()
-    else if (view === 'read') this.#leave?.abort('nothing is left to do')
+    else if (record.view === 'read') this.#leave?.abort('nothing is left to do')
   }
 
   controlsChanged(): void {
@@ -196,10 +203,10 @@ export class Job {
       reports.seen(await read())
     } catch (error) {
       this.storeFailed(error)
-      return this.advance('unreadable', undefined, error)
+      return this.advance({ view: 'unreadable', error })
     }
     controls.adviseIfDenied()
-    this.advance('read', sentAtMs)
+    this.advance({ view: 'read', sentAtMs })
   }
 
   async #campaign(): Promise<void> {
