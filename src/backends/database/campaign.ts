@@ -184,7 +184,8 @@ export class Campaign {
   #compareWithLast(row: NamedRow): void {
     const { token, lease } = row
     const last = this.#lastLeader
-    if (last !== undefined && token < last.token) this.#context.dataLoss.lostWrites(last.seenAtMs)
+    if (last !== undefined && token < last.token)
+      this.#context.dataLoss.lostWrites({ afterMs: last.seenAtMs })
     if (last !== undefined && token > last.token && lease !== null) this.claim.rivalIsAlive?.(leaderIn(row))
     this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
   }

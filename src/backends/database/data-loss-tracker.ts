@@ -126,17 +126,17 @@ export class DataLossTracker {
     this.serverClock.sawSource(view.clockId)
     this.#view = view
     this.#markerText = text
-    if (this.#isSuspected) this.lostWrites(Infinity, 'replaced')
+    if (this.#isSuspected) this.lostWrites({ reason: 'replaced' })
     this.#isSuspected = false
     this.#checkAdoption(view)
     if (!hasMoved && !isNewMarker) return
-    if (text === null) return this.lostWrites(Infinity, 'empty')
+    if (text === null) return this.lostWrites({ reason: 'empty' })
     const marker = JSON.parse(text) as DataLossMarker
     const isRestored = marker.serial < this.#serial
     this.#serial = Math.max(this.#serial, marker.serial)
     if (isRestored) this.lostWrites()
     else if (isNewMarker && marker.identity === view.identity) this.#follow(marker)
-    else if (hasMoved) this.lostWrites(Infinity, 'replaced')
+    else if (hasMoved) this.lostWrites({ reason: 'replaced' })
     // The marker's writer uses another node of the same cluster. If we overwrote its marker, it would keep overwriting
     // ours.
     else this.#suspectDataLoss('noted')
@@ -165,12 +165,16 @@ export class DataLossTracker {
   }
 
   /**
-   * Records evidence of a loss after `afterMs`. The other processes are warned, unless a marker has appeared since
-   * then.
+   * Records evidence that the store has lost writes, and schedules a marker that warns the other processes. `afterMs`
+   * is the last time at which the store was seen intact, if that is known. A marker that has appeared since then
+   * already covers the loss.
    */
-  lostWrites(afterMs = Infinity, reason: DataLossSign = 'lost'): void {
+  lostWrites({
+    reason = 'lost',
+    afterMs,
+  }: { readonly reason?: DataLossSign; readonly afterMs?: number } = {}): void {
     this.#suspectDataLoss(reason)
-    this.#isMarkerDue ||= this.#markedAtMs <= afterMs
+    this.#isMarkerDue ||= afterMs === undefined || this.#markedAtMs <= afterMs
   }
 
   /** Writes the data-loss marker if one is due. */
@@ -208,7 +212,7 @@ export class DataLossTracker {
   /** The first marker is wrong if the store was emptied before it arrived. Its writer then had to join again. */
   #checkAdoption({ own }: View): void {
     if (own === null || own.id !== this.#adopter?.id) return
-    if (own.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites(Infinity, 'empty')
+    if (own.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites({ reason: 'empty' })
     this.#adopter = null
   }
 

@@ -156,7 +156,7 @@ describe('the data-loss marker', () => {
     await start().waitMs()
     clock.advance(400)
     await a.waitMs()
-    a.dataLoss.lostWrites(lastSeenAtMs)
+    a.dataLoss.lostWrites({ afterMs: lastSeenAtMs })
     expect([await a.waitMs(), await start().waitMs()]).toEqual([LEASE_MS, LEASE_MS - 400])
   })
 
@@ -166,7 +166,7 @@ describe('the data-loss marker', () => {
     await a.waitMs()
     const lastSeenAtMs = clock.monotonicMs()
     clock.advance(400)
-    a.dataLoss.lostWrites(lastSeenAtMs)
+    a.dataLoss.lostWrites({ afterMs: lastSeenAtMs })
     await a.waitMs()
     expect(await start().waitMs()).toBe(LEASE_MS)
   })

@@ -128,7 +128,7 @@ export class SessionCanary {
       const open = this.#unanswered
       this.#unanswered = earlier
       if (view === undefined || !this.#learn(view, { open, askedMs: forMs })) {
-        if (view === undefined) dataLoss.lostWrites(Infinity, 'empty')
+        if (view === undefined) dataLoss.lostWrites({ reason: 'empty' })
         this.#ended()
         break
       }
@@ -164,7 +164,7 @@ export class SessionCanary {
     this.#seenAtMs = nowMs
     dataLoss.saw(view)
     if (isUnwatched) dataLoss.unwatched()
-    if (sign === 'lost') dataLoss.lostWrites(lastSeenAtMs)
+    if (sign === 'lost') dataLoss.lostWrites({ afterMs: lastSeenAtMs })
     if (sign === 'away') dataLoss.away()
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
       const sentAtMs = verdict === 'late-renewal' ? request.open!.sentAtMs : -Infinity
