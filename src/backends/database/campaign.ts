@@ -7,6 +7,7 @@ import { pause } from '../../waiting/pause.ts'
 import { otherExclusivity } from '../../contract/other-exclusivity.ts'
 import type { Bid, NamedRow, Release, SessionIdentity } from './election-table.ts'
 import type { DatabaseContext } from './context.ts'
+import type { Notification } from './notifier.ts'
 import { RowReader } from './row-reader.ts'
 import { leaderIn } from './snapshot.ts'
 import { hasStandby, StandbyRow } from './standbys.ts'
@@ -217,7 +218,7 @@ export class Campaign {
       env.report({ during: 'waiting for a transaction to end', error: blockedTakeover(row.name) })
     }
     const notification = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
-    return notification === undefined ? token : notification.freed
+    return notification === undefined ? token : freedToken(notification)
   }
 
   /**
@@ -233,7 +234,7 @@ export class Campaign {
   async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<bigint | undefined> {
     this.#standby ??= new StandbyRow(this.#context, this.#session, row.name)
     void this.#standby.write().then(() => this.claim.waiting())
-    return (await reader.change(row, withinMs))?.freed
+    return freedToken(await reader.change(row, withinMs))
   }
 
   #stopWaiting(): void {
@@ -246,9 +247,10 @@ export class Campaign {
     this.#wonAtMs = this.#context.env.clock.monotonicMs()
     // Remove the standby row later, so that the work need not wait while that request is built and sent.
     if (this.#standby !== undefined) this.#context.env.clock.afterPoll(() => this.#stopWaiting())
-    this.#unlisten = this.#context.notifier.listen(name, ({ by, freed }) => {
+    this.#unlisten = this.#context.notifier.listen(name, (notification) => {
+      if (notification.is === 'changed' && notification.by === this.#session.id) return
       // A failure can be ignored, because the renewals would then fail as well.
-      if (by !== this.#session.id || freed !== undefined) this.check().catch(() => undefined)
+      this.check().catch(() => undefined)
     })
     return token
   }
@@ -264,6 +266,10 @@ export class Campaign {
     if (token === undefined && openBid === undefined) this.#session.holding.delete(this)
     else this.#session.holding.add(this)
   }
+}
+
+function freedToken(notification: Notification | undefined): bigint | undefined {
+  return notification?.is === 'freed' ? notification.token : undefined
 }
 
 function lockedRow(election: string): MandateError {

@@ -55,11 +55,7 @@ export class DatabaseDriver implements StoreDriver {
     },
     onRelease: async (election, listener) => {
       const { notifier } = this.#context
-      // A notification without a session stands for a gap, in which any change may have been missed.
-      const close = notifier.listen(
-        election,
-        ({ by, freed }) => (freed !== undefined || by === '') && listener(),
-      )
+      const close = notifier.listen(election, ({ is }) => (is === 'freed' || is === 'gap') && listener())
       // A table that sets `onAwaited` subscribes only while a reader waits. Its notifications may therefore stop at any
       // time, so the caller must keep polling.
       return { arrive: () => notifier.arrive && notifier.onAwaited === undefined, close }

@@ -5,17 +5,17 @@
 import type { Clock } from '../../seams/clock.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 
-export interface Notification {
-  /** The session that changed the election. */
-  readonly by: string
-  /** The token of an election that was freed, which is all that a bid needs to know. */
-  readonly freed: bigint | undefined
-}
+export type Notification =
+  /** Any change may have been missed. */
+  | { readonly is: 'gap' }
+  /** The session `by` has changed the election. */
+  | { readonly is: 'changed'; readonly by: string }
+  /** The election was freed, and its token is all that a bid needs to know. */
+  | { readonly is: 'freed'; readonly token: bigint }
 
 const BACK_OFF_MS = 100
 
-/** The notification that stands for a gap, in which any change may have been missed. */
-const GAP: Notification = { by: '', freed: undefined }
+const GAP: Notification = { is: 'gap' }
 
 export interface Reader {
   /** Resolves with the newest notification since the last call, or with undefined after `ms`. */
@@ -50,11 +50,12 @@ export class Notifier {
   received(text = ''): void {
     const [, token = '-', by = '', election = text] = /^(\d+|-) (\S*) (.*)$/s.exec(text) ?? []
     if (text === '') this.wake()
-    else this.wake(election, { by, freed: token === '-' ? undefined : BigInt(token) })
+    else if (token !== '-') this.wake(election, { is: 'freed', token: BigInt(token) })
+    else this.wake(election, by === '' ? GAP : { is: 'changed', by })
   }
 
   /** Wakes the readers of one election, or of all. */
-  wake(election?: string, notification = GAP): void {
+  wake(election?: string, notification: Notification = GAP): void {
     const woken = election === undefined ? [...this.#readers.values()] : [this.#readers.get(election) ?? []]
     for (const readers of woken) for (const wake of [...readers]) wake(notification)
   }
