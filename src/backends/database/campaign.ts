@@ -31,17 +31,23 @@ const LOCKED_RETRIES = 5
 /** After a transfer, the other candidates reserve the election for the successor for this many polls. */
 const RESERVED_POLLS = 3
 
+type CampaignState =
+  | { readonly is: 'idle' }
+  /** The bid may have won, or may still win. */
+  | { readonly is: 'bidding'; readonly bid: Bid }
+  | { readonly is: 'held'; readonly token: bigint }
+
+/** What a waiting candidate sends next. A bid names the token of the vacancy, from a read or a notification. */
+type NextRequest = { readonly is: 'read' } | { readonly is: 'bid'; readonly token: bigint }
+
 export class Campaign {
   readonly claim: Claim
   readonly #context: DatabaseContext
   readonly #session: CampaignSession
-  /** The token of the win. */
-  #token: bigint | undefined
+  #state: CampaignState = { is: 'idle' }
   #wonAtMs = 0
   /** Until then, a vacancy is left to the standbys, if there are any. */
   #yieldUntilMs = -Infinity
-  /** A bid that may have won, or may still win. */
-  #openBid: Bid | undefined
   #lastLeader: { readonly token: bigint; readonly seenAtMs: number } | undefined
   #vacancy: { readonly token: bigint; readonly sinceMs: number; bids: number; isReported?: true } | undefined
   #standby: StandbyRow | undefined
@@ -92,7 +98,7 @@ export class Campaign {
       token = isMine ? row.token : undefined
     }
     const wasTaken = this.#token !== undefined && token === undefined
-    this.#hold(undefined, undefined)
+    this.#setState({ is: 'idle' })
     return !wasTaken
   }
 
@@ -118,7 +124,7 @@ export class Campaign {
     if (isIntact || token !== this.#token || this.claim.signal.aborted) return
     if (row.token <= token) this.#context.dataLoss.lostWrites()
     this.#unlisten?.()
-    this.#hold(undefined, undefined)
+    this.#setState({ is: 'idle' })
     this.#session.leftBehind()
     this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
   }
@@ -143,23 +149,22 @@ export class Campaign {
       this.#session.exchange(name, undefined, signal),
     )
     try {
-      // The token to bid on, from a notification or from a read.
-      let vacant: bigint | undefined
+      let next: NextRequest = { is: 'read' }
       let hasHeldBack = false
       for (;;) {
         const earlyMs = dataLoss.bidFromMs(this.#session.leaseMs) - env.clock.monotonicMs()
-        if (vacant !== undefined && earlyMs > 0 && !hasHeldBack) {
+        if (next.is === 'bid' && earlyMs > 0 && !hasHeldBack) {
           hasHeldBack = true
-          vacant = undefined
+          next = { is: 'read' }
           await this.#waitAfterDataLoss(earlyMs)
         }
         const earlierBid = this.#openBid
-        const row = await (vacant === undefined ? reader.read() : this.#bid(vacant))
+        const row: NamedRow = await (next.is === 'read' ? reader.read() : this.#bid(next.token))
         const isMine = row.session === this.#session.id
         if (isMine && this.#openBid !== undefined && row.token > this.#openBid.above) return this.#won(row)
-        this.#hold(undefined, row.token === earlierBid?.token ? earlierBid : undefined)
+        this.#setState(row.token === earlierBid?.token ? { is: 'bidding', bid: earlierBid } : { is: 'idle' })
         this.#compareWithLast(row)
-        vacant = isMine ? await this.#freeStale(row) : await this.#awaitVacancy(row, reader)
+        next = isMine ? await this.#freeStale(row) : await this.#awaitVacancy(row, reader)
       }
     } finally {
       reader.close()
@@ -172,13 +177,14 @@ export class Campaign {
     const above = highest > token ? highest : token
     const isBlocked = this.#vacancy?.token === token && this.#vacancy.bids > 1
     const bid = { name, token, above, exclusivity, isBlocked, metadata: JSON.stringify(metadata) }
-    this.#hold(undefined, this.#openBid?.token === token ? this.#openBid : bid)
+    this.#setState({ is: 'bidding', bid: this.#openBid?.token === token ? this.#openBid : bid })
     return this.#session.exchange(name, bid, signal)
   }
 
   /** Frees a row that still points to this session because the store has lost an earlier release. */
-  async #freeStale({ name, token }: NamedRow): Promise<undefined> {
+  async #freeStale({ name, token }: NamedRow): Promise<NextRequest> {
     if (!(await this.#session.free({ name, token, successor: null }))) throw lockedRow(name)
+    return { is: 'read' }
   }
 
   /** Tokens only increase, so a lower one means that the leader's row was deleted or restored. */
@@ -191,8 +197,8 @@ export class Campaign {
     this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
   }
 
-  /** Resolves with the token to bid on, or with undefined if the row has to be read again. */
-  async #awaitVacancy(row: NamedRow, reader: RowReader): Promise<bigint | undefined> {
+  /** Waits until the election may be vacant, or until its row has to be read again. */
+  async #awaitVacancy(row: NamedRow, reader: RowReader): Promise<NextRequest> {
     const { env, leases } = this.#context
     const { lease, token, exclusivity = 'time' } = row
     const leftMs = lease === null ? 0 : leases.leftMs(lease)
@@ -212,13 +218,13 @@ export class Campaign {
     if (yieldMs > 0 && (await hasStandby(this.#context, this.claim, this.#session)))
       return this.#standBy(reader, row, yieldMs)
     if (lease !== null) await this.#context.evict(row)
-    if (vacancy.bids++ === 0) return token
+    if (vacancy.bids++ === 0) return { is: 'bid', token }
     if (vacantMs > this.#session.leaseMs && vacancy.bids > 3 && !vacancy.isReported) {
       vacancy.isReported = true
       env.report({ during: 'waiting for a transaction to end', error: blockedTakeover(row.name) })
     }
     const notification = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
-    return notification === undefined ? token : freedToken(notification)
+    return notification === undefined ? { is: 'bid', token } : requestAfter(notification)
   }
 
   /**
@@ -231,10 +237,10 @@ export class Campaign {
     return RESERVED_POLLS * this.#context.pollMs - Math.max(ageMs, vacantMs)
   }
 
-  async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<bigint | undefined> {
+  async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<NextRequest> {
     this.#standby ??= new StandbyRow(this.#context, this.#session, row.name)
     void this.#standby.write().then(() => this.claim.waiting())
-    return freedToken(await reader.change(row, withinMs))
+    return requestAfter(await reader.change(row, withinMs))
   }
 
   #stopWaiting(): void {
@@ -243,7 +249,7 @@ export class Campaign {
   }
 
   #won({ name, token }: NamedRow): bigint {
-    this.#hold(token, undefined)
+    this.#setState({ is: 'held', token })
     this.#wonAtMs = this.#context.env.clock.monotonicMs()
     // Remove the standby row later, so that the work need not wait while that request is built and sent.
     if (this.#standby !== undefined) this.#context.env.clock.afterPoll(() => this.#stopWaiting())
@@ -260,16 +266,24 @@ export class Campaign {
     this.#unlisten?.()
   }
 
-  #hold(token: bigint | undefined, openBid: Bid | undefined): void {
-    this.#token = token
-    this.#openBid = openBid
-    if (token === undefined && openBid === undefined) this.#session.holding.delete(this)
+  get #token(): bigint | undefined {
+    return this.#state.is === 'held' ? this.#state.token : undefined
+  }
+
+  get #openBid(): Bid | undefined {
+    return this.#state.is === 'bidding' ? this.#state.bid : undefined
+  }
+
+  #setState(state: CampaignState): void {
+    this.#state = state
+    if (state.is === 'idle') this.#session.holding.delete(this)
     else this.#session.holding.add(this)
   }
 }
 
-function freedToken(notification: Notification | undefined): bigint | undefined {
-  return notification?.is === 'freed' ? notification.token : undefined
+/** A release announces its token, so the candidate can bid without reading the row again. */
+function requestAfter(notification: Notification | undefined): NextRequest {
+  return notification?.is === 'freed' ? { is: 'bid', token: notification.token } : { is: 'read' }
 }
 
 function lockedRow(election: string): MandateError {
