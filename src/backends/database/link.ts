@@ -4,6 +4,11 @@ import { settledOrAborted } from '../../waiting/abort.ts'
 import { NoAnswer, answerWithin } from '../../waiting/within.ts'
 import type { Notifier } from './notifier.ts'
 
+export interface OpenOptions {
+  readonly signal: AbortSignal
+  readonly lost: () => void
+}
+
 export interface LinkOptions<Open> {
   readonly clock: Clock
   /** The notifications that arrive over this connection. */
@@ -12,7 +17,7 @@ export interface LinkOptions<Open> {
   /** A likely reason, other than the network, why no connection can be opened. */
   readonly hint?: string | undefined
   /** Must settle soon after `signal` aborts, without leaving a socket open. `lost` may be called more than once. */
-  open(o: { readonly signal: AbortSignal; readonly lost: () => void }): Promise<Open>
+  open(o: OpenOptions): Promise<Open>
 }
 
 export const POOL_HINT = 'perhaps all connections of the pool are in use, or dead after a failover'

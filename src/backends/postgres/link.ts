@@ -2,7 +2,7 @@
 import { messageOf } from '../../errors.ts'
 import type { TableEnv } from '../database/define-database.ts'
 import { Link } from '../database/link.ts'
-import type { LinkOptions } from '../database/link.ts'
+import type { OpenOptions } from '../database/link.ts'
 import type { SqlConnection } from '../database/sql-requests.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import { isUnsupported, type ConnectionSource, type ListeningConnection } from './clients.ts'
@@ -13,6 +13,9 @@ const PROBE_MAX_MS = 1250
 
 /** A pooler that closes idle connections early would interrupt every probe. */
 const PROBE_REPEATS_MAX = 2
+
+/** Whether notifications from other connections reach this one. The first connection tests that with a probe. */
+type Notifications = 'untested' | 'arrive' | 'blocked'
 
 type ProbeStage = 'connecting' | 'sending' | 'sent'
 
@@ -29,47 +32,14 @@ export class PostgresLink {
   isListenRefused = false
   readonly #options: PostgresLinkOptions
   readonly #link: Link<SqlConnection>
-  /** True if notifications from other connections arrive. Undefined before the first connection. */
-  #isNotified: boolean | undefined
+  #notifications: Notifications = 'untested'
+  #interruptedProbes = 0
   #probe: { readonly payload: string; readonly arrived: () => void } | undefined
 
   constructor(options: PostgresLinkOptions) {
-    const { source, channel, env, notifier, connectMs, lockStatement } = options
+    const { source, env, notifier, connectMs } = options
     this.#options = options
-    const onNotification = (payload: string): void => {
-      if (payload === this.#probe?.payload) this.#probe.arrived()
-      else notifier.received(payload)
-    }
-    let losses = 0
-    const open: LinkOptions<SqlConnection>['open'] = async (o) => {
-      const probing = new AbortController()
-      o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
-      const lost = (): void => {
-        // The probe's notification can no longer arrive, so the next connection repeats the probe.
-        if (!probing.signal.aborted && ++losses <= PROBE_REPEATS_MAX) probing.abort()
-        o.lost()
-        // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
-        if (this.locked.size > 0)
-          this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
-      }
-      const startMs = env.clock.monotonicMs()
-      const connection = await source.connect(channel, { onNotification, lost, signal: o.signal })
-      this.isListenRefused = connection.isListenRefused === true
-      if (this.isListenRefused) this.#isNotified = false
-      this.#isNotified ??= await this.#isProbeReceived(
-        connection,
-        env.clock.monotonicMs() - startMs,
-        probing.signal,
-      )
-      notifier.arrive = this.#isNotified === true
-      const timeoutMs = Math.ceil(connectMs)
-      // An application's single Client is never abandoned, so it needs no lock timeout.
-      if (!this.keepsLocks) return source.connectSecond ? withLockTimeout(connection, timeoutMs) : connection
-      if (this.locked.size > 0)
-        await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
-      await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
-      return connection
-    }
+    const open = (o: OpenOptions): Promise<SqlConnection> => this.#open(o)
     this.#link = new Link({ clock: env.clock, notifier, connectMs, hint: source.hint, open })
   }
 
@@ -78,7 +48,7 @@ export class PostgresLink {
   }
 
   get keepsLocks(): boolean {
-    return this.#isNotified === true && this.#options.source.hasSessions
+    return this.#notifications === 'arrive' && this.#options.source.hasSessions
   }
 
   run<T>(signal: AbortSignal, send: (open: SqlConnection, abandon: () => void) => Promise<T>): Promise<T> {
@@ -90,19 +60,54 @@ export class PostgresLink {
     return this.#link.close()
   }
 
+  async #open(o: OpenOptions): Promise<SqlConnection> {
+    const { source, channel, env, notifier, connectMs, lockStatement } = this.#options
+    const probing = new AbortController()
+    o.signal.addEventListener('abort', () => probing.abort(o.signal.reason), { once: true })
+    const onNotification = (payload: string): void => this.#received(payload)
+    const lost = (): void => {
+      // The probe's notification can no longer arrive, so the next connection repeats the probe.
+      if (!probing.signal.aborted && ++this.#interruptedProbes <= PROBE_REPEATS_MAX) probing.abort()
+      o.lost()
+      // A leader without its lock soon counts as dead, so a lost connection is replaced at once.
+      if (this.locked.size > 0)
+        this.run(new AbortController().signal, () => Promise.resolve()).catch(() => undefined)
+    }
+    const startMs = env.clock.monotonicMs()
+    const connection = await source.connect(channel, { onNotification, lost, signal: o.signal })
+    const loginMs = env.clock.monotonicMs() - startMs
+    this.isListenRefused = connection.isListenRefused === true
+    if (this.isListenRefused) this.#notifications = 'blocked'
+    if (this.#notifications === 'untested')
+      this.#notifications = await this.#testNotifications(connection, loginMs, probing.signal)
+    notifier.arrive = this.#notifications === 'arrive'
+    const timeoutMs = Math.ceil(connectMs)
+    // An application's single Client is never abandoned, so it needs no lock timeout.
+    if (!this.keepsLocks) return source.connectSecond ? withLockTimeout(connection, timeoutMs) : connection
+    if (this.locked.size > 0)
+      await connection.query(lockStatement, [[...this.locked].join(' ')]).catch(() => undefined)
+    await connection.query(`SET lock_timeout = ${timeoutMs}`).catch(() => undefined)
+    return connection
+  }
+
+  #received(payload: string): void {
+    if (payload === this.#probe?.payload) this.#probe.arrived()
+    else this.#options.notifier.received(payload)
+  }
+
   /**
    * Tests whether notifications arrive, by sending one over a second connection. A pooler in transaction mode keeps no
    * locks, and delivers notifications only along with the results of statements, so the first connection stays idle
-   * meanwhile. Resolves with undefined if `signal` aborts.
+   * meanwhile. Resolves with `untested` if `signal` aborts.
    */
-  async #isProbeReceived(
+  async #testNotifications(
     connection: ListeningConnection,
     loginMs: number,
     signal: AbortSignal,
-  ): Promise<boolean | undefined> {
+  ): Promise<Notifications> {
     const { source, channel, env, connectMs } = this.#options
     const { connectSecond, hasSessions } = source
-    if (connectSecond === undefined) return false
+    if (connectSecond === undefined) return 'blocked'
     const askPid = 'SELECT pg_backend_pid() AS pid'
     const [own] = hasSessions ? await connection.query(askPid).catch(() => []) : []
     let stage = 'connecting' as ProbeStage
@@ -134,16 +139,16 @@ export class PostgresLink {
     // Wait twice, because a starting application may block the event loop for the whole first wait.
     const wait = () => answerWithin(received, false, { clock: env.clock, ms, signal })
     const isReceived = (await wait()) || (await wait())
-    if (signal.aborted) return undefined
-    if (isReceived) return true
+    if (signal.aborted) return 'untested'
+    if (isReceived) return 'arrive'
     // A notification waits for the previous one's commit, which hangs while a synchronous standby is down. A matching
     // pid still shows that there is no pooler.
-    if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return true
+    if (stage === 'sending' && !isForbidden && Number(own?.['pid']) === connection.loginPid) return 'arrive'
     const [cause, fix] = causeAndFix(stage, refusal)
     const effect =
       'elections are read at short intervals instead, and a dead leader is replaced when its lease expires, in token mode too'
     env.report({ during: 'listening to PostgreSQL', error: new Error(`${cause}: ${effect}. ${fix}`) })
-    return false
+    return 'blocked'
   }
 }
 
