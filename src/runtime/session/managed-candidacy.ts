@@ -66,6 +66,9 @@ type State =
   | { readonly is: 'held'; readonly token: bigint }
   | { readonly is: 'over' }
 
+/** Whether the target of a handover waits in the election. `unsupported` means that the driver cannot find out. */
+type TargetStatus = 'waiting' | 'absent' | 'unsupported' | 'no-answer'
+
 export class ManagedCandidacy implements Candidacy {
   readonly claim: Claim
   hasReported = false
@@ -84,7 +87,7 @@ export class ManagedCandidacy implements Candidacy {
   /** The newest update of the metadata. */
   #updating: Promise<unknown> | undefined
   /** The pending checks of whether an operator's chosen successor is waiting, keyed by its id. */
-  #targetChecks: Map<string, Promise<boolean | null | undefined>> | undefined
+  #targetChecks: Map<string, Promise<TargetStatus>> | undefined
   /** The latest call of `isWaiting`. */
   #waitingQuery: Promise<unknown> = Promise.resolve()
   /** Only set if each election has its own lease. */
@@ -187,34 +190,33 @@ export class ManagedCandidacy implements Candidacy {
     const { token, to } = request
     if (!this.holds) this.#earlyRequest = request
     if (!this.#leads(token)) return undefined
-    // If this gives no answer, the operator repeats the request.
-    const waits = to === null || (await this.#checkTarget(to))
-    if (waits === null || !this.#leads(token) || this.#on.handoverRequested === undefined) return undefined
-    if (waits === false) return 'no-such-candidate'
+    const target = to === null ? undefined : await this.#checkTarget(to)
+    // The operator repeats a request that gets no answer.
+    if (target === 'no-answer') return undefined
+    if (!this.#leads(token) || this.#on.handoverRequested === undefined) return undefined
+    if (target === 'absent') return 'no-such-candidate'
     this.#emit(() => this.#on.handoverRequested?.({ to }))
     return 'told'
   }
 
-  /**
-   * Duplicates of a request share one check, or a duplicate could take effect after the operator was refused. Resolves
-   * with null if the store does not answer.
-   */
-  #checkTarget(to: string): Promise<boolean | null | undefined> {
-    const checks = (this.#targetChecks ??= new Map<string, Promise<boolean | null | undefined>>())
-    const waits =
-      checks.get(to) ??
-      this.#waits(to, {})
-        .catch(() => null)
-        .finally(() => checks.delete(to))
-    checks.set(to, waits)
-    return waits
+  /** Duplicates of a request share one check, or a duplicate could take effect after the operator was refused. */
+  #checkTarget(to: string): Promise<TargetStatus> {
+    const checks = (this.#targetChecks ??= new Map<string, Promise<TargetStatus>>())
+    const check = checks.get(to) ?? this.#queryTarget(to, {}).finally(() => checks.delete(to))
+    checks.set(to, check)
+    return check
   }
 
   /** Sends one query at a time, because the engines handle only one, and an operator may ask during a transfer. */
-  #waits(candidate: string, o: Cancellable): Promise<boolean | undefined> {
-    const answer = this.#waitingQuery.then(() => this.#host.driver.isWaiting?.(this.claim, candidate, o))
-    this.#waitingQuery = answer.catch(() => undefined)
-    return answer
+  #queryTarget(candidate: string, o: Cancellable): Promise<TargetStatus> {
+    const query = async (): Promise<TargetStatus> => {
+      const isWaiting = await this.#host.driver.isWaiting?.(this.claim, candidate, o)
+      if (isWaiting === undefined) return 'unsupported'
+      return isWaiting ? 'waiting' : 'absent'
+    }
+    const status = this.#waitingQuery.then(query).catch((): TargetStatus => 'no-answer')
+    this.#waitingQuery = status
+    return status
   }
 
   #leads(token: bigint): boolean {
@@ -230,9 +232,9 @@ export class ManagedCandidacy implements Candidacy {
 
   async transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
     if (!this.holds || this.#host.driver.isWaiting === undefined) return 'refused'
-    const query = this.#waits(to, o).catch(() => false)
+    const query = this.#queryTarget(to, o)
     // The query changes nothing in the store, so the leadership continues if it goes unanswered.
-    if ((await this.#host.answer(query, o)) !== true || !this.holds) return 'refused'
+    if ((await this.#host.answer(query, o)) !== 'waiting' || !this.holds) return 'refused'
     const left = await this.#host.answer(this.end('transferred', undefined, to), o)
     if (left === 'unknown') return 'unknown'
     // `was-not-holder` here means that the successor has left in the meantime, so the election is free.
