@@ -54,7 +54,7 @@ it('reports unknown after the store was restored from a backup, and then its cur
   const f = follower()
   f.reads(0, led, 5, 5n)
   const restored = { ...led, holder: 'b' }
-  expect(f.reads(1_010, restored, 2, 2n)).toMatchObject({ report: null, againMs: [1, 1] })
+  expect(f.reads(1_010, restored, 2, 2n)).toMatchObject({ report: null, nextRead: { minMs: 1, maxMs: 1 } })
   expect(f.reads(1_011, restored, 2, 2n).report).toMatchObject({ is: 'unknown' })
   expect(f.reads(1_012, restored, 2, 2n).report).toEqual({ ...a1, id: 'b', token: 2n })
 })
@@ -88,6 +88,6 @@ it('reports unknown once, and the state again when the store answers', () => {
 
 it('reads again when a lease may have expired, or at its poll interval', () => {
   const f = follower()
-  expect(f.reads(0, led, 1, 1n).againMs).toEqual([80, 120])
-  expect(f.reads(1_000, led, 1, 1n).againMs).toEqual([11, 11])
+  expect(f.reads(0, led, 1, 1n).nextRead).toEqual({ minMs: 80, maxMs: 120 })
+  expect(f.reads(1_000, led, 1, 1n).nextRead).toEqual({ minMs: 11, maxMs: 11 })
 })

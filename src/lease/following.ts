@@ -29,12 +29,17 @@ export interface FollowerSettings extends ClockBounds {
   readonly pollMs: number
 }
 
+interface DelayRange {
+  readonly minMs: number
+  readonly maxMs: number
+}
+
 export interface FollowedStep<Version> {
   readonly state: Follower<Version>
   /** The new state to report, or null if nothing has changed. */
   readonly report: Followed | null
   /** The range from which the driver picks a random delay for the next read. */
-  readonly againMs: readonly [min: number, max: number]
+  readonly nextRead: DelayRange
 }
 
 export function newFollower<V>(settings: FollowerSettings): Follower<V> {
@@ -47,39 +52,37 @@ export function follow<V extends VersionValue>(
   settings: FollowerSettings,
   nowMs: number,
 ): FollowedStep<V> {
-  const poll = [settings.pollMs * 0.8, settings.pollMs * 1.2] as const
+  const poll = around(settings.pollMs)
   if (outcome.is === 'failed')
-    return report(state, { is: 'unknown', cause: outcome.error }, retryMs(settings))
+    return report(state, { is: 'unknown', cause: outcome.error }, retryDelay(settings))
   // A lower token comes from a replica that lags, or from a store that was restored from a backup. Assume the latter
   // once the known leader has been silent for its lease.
   if (outcome.record !== null && outcome.token < state.token) {
     const { observation: known } = state
     const leftMs = known === null ? 0 : known.sinceMs + grantorSilenceMs(state.leaseMs, settings) - nowMs
-    if (leftMs > 0)
-      return { state, report: null, againMs: [Math.min(poll[0], leftMs), Math.min(poll[1], leftMs)] }
+    if (leftMs > 0) return { state, report: null, nextRead: cappedAt(poll, leftMs) }
     const cause = new MandateError('BACKEND_UNAVAILABLE', 'the store went back to an older state', {})
-    return report({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryMs(settings))
+    return report({ ...state, observation: null, token: 0n }, { is: 'unknown', cause }, retryDelay(settings))
   }
   const observation = observe(state.observation, outcome, nowMs)
   const { observation: before } = state
   if (before !== null && isLateWrite(state, before, observation) && outcome.token === state.token) {
     const expired = { ...observation, sinceMs: before.sinceMs }
-    return { state: { ...state, observation: expired, sawLateWrite: true }, report: null, againMs: poll }
+    return { state: { ...state, observation: expired, sawLateWrite: true }, report: null, nextRead: poll }
   }
   const next = { ...state, observation }
   const { record } = observation
   const silenceMs = silenceNeededMs(record, next, settings)
   const leftMs = Math.max(0, observation.sinceMs + silenceMs - nowMs)
   if (leftMs === 0) return report(next, { is: 'vacant' }, poll)
-  const delayMs = roundUp(leftMs)
-  const againMs = [Math.min(poll[0], delayMs), Math.min(poll[1], delayMs)] as const
+  const nextRead = cappedAt(poll, roundUp(leftMs))
   // Either the record was deleted while held, or the read is stale. The election is vacant once the lease expires.
-  if (record === null) return { state: next, report: null, againMs }
+  if (record === null) return { state: next, report: null, nextRead }
   const led: Followed = { is: 'led', id: record.holder, token: outcome.token, metadata: record.metadata }
   return report(
     { ...next, token: outcome.token, leaseMs: leaseOf(record, settings), sawLateWrite: false },
     led,
-    againMs,
+    nextRead,
   )
 }
 
@@ -96,9 +99,16 @@ function isLateWrite<V>(state: Follower<V>, before: Observation<V>, now: Observa
 /**
  * Returns the delay after a failed read. With a watch `pollMs` may be long, but no watch reports a store's recovery.
  */
-function retryMs({ pollMs, leaseMs }: FollowerSettings): readonly [min: number, max: number] {
-  const aboutMs = Math.min(pollMs, leaseMs / 3)
-  return [aboutMs * 0.8, aboutMs * 1.2]
+function retryDelay({ pollMs, leaseMs }: FollowerSettings): DelayRange {
+  return around(Math.min(pollMs, leaseMs / 3))
+}
+
+function around(ms: number): DelayRange {
+  return { minMs: ms * 0.8, maxMs: ms * 1.2 }
+}
+
+function cappedAt({ minMs, maxMs }: DelayRange, limitMs: number): DelayRange {
+  return { minMs: Math.min(minMs, limitMs), maxMs: Math.min(maxMs, limitMs) }
 }
 
 /** Returns how long this version must stay unchanged before its leader counts as stopped, or 0 if it has none. */
@@ -115,14 +125,10 @@ function leaseOf(record: LeaseRecord, settings: FollowerSettings): number {
   return record.leaseMs > 0 && Number.isFinite(record.leaseMs) ? record.leaseMs : settings.leaseMs
 }
 
-function report<V>(
-  state: Follower<V>,
-  followed: Followed,
-  againMs: readonly [min: number, max: number],
-): FollowedStep<V> {
+function report<V>(state: Follower<V>, followed: Followed, nextRead: DelayRange): FollowedStep<V> {
   if (state.lastReported !== null && same(state.lastReported, followed))
-    return { state, report: null, againMs }
-  return { state: { ...state, lastReported: followed }, report: followed, againMs }
+    return { state, report: null, nextRead }
+  return { state: { ...state, lastReported: followed }, report: followed, nextRead }
 }
 
 function same(a: Followed, b: Followed): boolean {

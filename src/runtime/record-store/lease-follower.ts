@@ -120,14 +120,18 @@ class FollowLoop<V extends VersionValue> {
     if (this.#stopped.signal.aborted) return
     const { env, settings } = this.#host
     if (outcome.is === 'read') this.#watch.seen(outcome.version)
-    const { state, report, againMs } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
+    const { state, report, nextRead } = follow(this.#state, outcome, settings, env.clock.monotonicMs())
     this.#state = state
     if (report !== null) for (const on of this.#listeners) this.#deliver(on, report)
     this.#timer?.cancel()
     if (this.#stopped.signal.aborted) return
     // A hint that arrived during the read may refer to a later change than the result shows.
     if (outcome.is === 'read' && !showsHint(this.#hinted, outcome.version)) void this.#poll()
-    else this.#timer = env.clock.setTimer(between(env.random, ...againMs), () => void this.#poll())
+    else
+      this.#timer = env.clock.setTimer(
+        between(env.random, nextRead.minMs, nextRead.maxMs),
+        () => void this.#poll(),
+      )
   }
 
   #deliver(on: ObserveEvents, followed: Followed): void {
