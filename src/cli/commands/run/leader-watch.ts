@@ -54,13 +54,13 @@ export function reportLeader({ backend, election: name, id, log }: LeaderWatch):
 
 /**
  * Explains why this candidate was not elected, by naming the current leader or the servers that do not answer. Returns
- * an empty string if neither is known.
+ * undefined if neither is known.
  */
 export async function whyNotElected(
   { backend, election: name }: Pick<LeaderWatch, 'backend' | 'election'>,
   stop: AbortSignal,
   lastFailure?: string,
-): Promise<string> {
+): Promise<string | undefined> {
   const election = createElection({ name, backend })
   const limit = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
   try {
@@ -68,10 +68,10 @@ export async function whyNotElected(
     // A full store still answers reads.
     if (state.type === 'vacant')
       return `nobody leads${lastFailure === undefined ? '' : `; the last failure: ${lastFailure}`}`
-    return state.type === 'led' ? `'${state.leader.id}' leads` : ''
+    return state.type === 'led' ? `'${state.leader.id}' leads` : undefined
   } catch (error) {
     if (isMandateError(error, 'BACKEND_UNAVAILABLE')) return readable(error.cause ?? error)
-    if (!limit.aborted) return ''
+    if (!limit.aborted) return undefined
     return `no server has answered a last request within ${formatDuration(REQUEST_TIMEOUT_MS)}; \`mandate doctor\` checks the address, TLS and the credentials`
   } finally {
     void election.close()

@@ -54,8 +54,8 @@ export class ShortLeaderships {
   }
 
   /** Returns a warning at the third short leadership in a row. */
-  ended(reason: string, ledMs: number, leaseMs: number): string | undefined {
-    const isShort = ledMs < leaseMs && [TOO_LITTLE_LEFT, NOT_RENEWED].includes(reason)
+  ended(lossReason: string | undefined, ledMs: number, leaseMs: number): string | undefined {
+    const isShort = ledMs < leaseMs && (lossReason === TOO_LITTLE_LEFT || lossReason === NOT_RENEWED)
     this.#inARow = isShort ? this.#inARow + 1 : 0
     if (this.#inARow !== SHORT_IN_A_ROW) return undefined
     return `${SHORT_IN_A_ROW} leaderships in a row were too short for the grace period: the backend grants a shorter lease than was asked for, or renews it slowly. Choose a shorter --grace, or a longer --lease`

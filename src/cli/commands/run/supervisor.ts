@@ -81,7 +81,9 @@ export class Supervisor {
   #resignMs = 0
   /** This stays true between two runs of the command. */
   #leads = false
-  /** Aborts with the request when an operator asks this leader or candidate to step down. */
+  /** Set when an operator asks this leader or candidate to step down. The first request counts. */
+  #request: HandoverRequest | undefined
+  /** Aborts when `#request` is set. */
   #handover = new AbortController()
   /** The warden that knows how to release this leadership. */
   #informed: WardenLink | undefined
@@ -140,11 +142,6 @@ export class Supervisor {
     }
   }
 
-  get #request(): HandoverRequest | undefined {
-    const { signal } = this.#handover
-    return signal.aborted ? (signal.reason as HandoverRequest) : undefined
-  }
-
   #whyNotCampaigning(): string | undefined {
     if (machineDrain().isDrained) return 'this machine is drained until `mandate undrain`'
     return this.#deps.health?.isHealthy === false ? 'the health check has not passed' : undefined
@@ -152,8 +149,9 @@ export class Supervisor {
 
   /** Resolves with undefined if `run` should campaign again. */
   async #campaignOnce(waitedMs: number): Promise<Ending | undefined> {
-    const { backend, log, health, delay, once } = this.#deps
-    const { election, id, wait: waitMs = 0 } = this.#plan
+    const { log, delay, once } = this.#deps
+    const { election, id } = this.#plan
+    this.#request = undefined
     this.#handover = new AbortController()
     this.#resignMs = 0
     log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
@@ -163,15 +161,24 @@ export class Supervisor {
     const skipped = await once?.decide(leadership)
     if (skipped !== undefined) return skipped
     if (leadership === 'stopped') return this.#stoppedEnding()
-    if (leadership === 'not-elected') {
-      const reason =
-        this.#whyNotCampaigning() ??
-        (waitMs === 0 ? delay.reason : undefined) ??
-        (await whyNotElected({ backend, election }, this.#stop.signal, delay.reason))
-      const limit = waitMs === 0 ? '' : ` within ${formatDuration(waitMs)}`
-      const why = `not elected${limit}${reason === '' ? '' : `: ${reason}`}`
-      return { code: exitCode.notElected, whose: 'mandate', why }
-    }
+    if (leadership === 'not-elected') return this.#notElected()
+    return this.#endingOf(await this.#leadAndResign(leadership))
+  }
+
+  async #notElected(): Promise<Ending> {
+    const { backend, delay } = this.#deps
+    const { election, wait: waitMs = 0 } = this.#plan
+    const reason =
+      this.#whyNotCampaigning() ??
+      (waitMs === 0 ? delay.reason : undefined) ??
+      (await whyNotElected({ backend, election }, this.#stop.signal, delay.reason))
+    const limit = waitMs === 0 ? '' : ` within ${formatDuration(waitMs)}`
+    const why = `not elected${limit}${reason === undefined ? '' : `: ${reason}`}`
+    return { code: exitCode.notElected, whose: 'mandate', why }
+  }
+
+  async #leadAndResign(leadership: HeldLeadership): Promise<CommandEnd> {
+    const { log, health, once } = this.#deps
     const { token, rank } = leadership
     const mark =
       rank === undefined ? `token ${token}` : `rank ${rank.epoch}.${rank.slot}, which is not a fencing token`
@@ -185,7 +192,7 @@ export class Supervisor {
     const electedAtMs = performance.now()
     const end = await this.#lead(leadership)
     const warning = this.#short.ended(
-      end.is === 'lost' ? end.reason : '',
+      end.is === 'lost' ? end.reason : undefined,
       performance.now() - electedAtMs,
       this.#plan.leaseMs,
     )
@@ -200,7 +207,7 @@ export class Supervisor {
     const resigningAtMs = performance.now()
     await this.#resign(leadership, end)
     this.#resignMs = performance.now() - resigningAtMs
-    return this.#endingOf(end)
+    return end
   }
 
   #campaign(
@@ -228,7 +235,8 @@ export class Supervisor {
   }
 
   #requested(request: HandoverRequest): void {
-    this.#handover.abort(request)
+    this.#request ??= request
+    this.#handover.abort()
     this.#commandRun?.handOver(lossReasonOf(request), sentenceOf(request))
   }
 
