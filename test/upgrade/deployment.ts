@@ -118,6 +118,14 @@ export class Deployment {
     return failures.filter(({ code }) => code === 'DATA_CORRUPT').map(({ message }) => message)
   }
 
+  /** The background failures of all replicas, without repetitions. */
+  get logs(): string {
+    const lines = this.replicas.flatMap((replica) =>
+      replica.reports('failure').map(({ message }) => `${replica.id}: ${message}`),
+    )
+    return [...new Set(lines)].join('\n')
+  }
+
   async close(): Promise<void> {
     await Promise.all(this.replicas.map((replica) => replica.stop('SIGKILL')))
     await this.#stage.close()

@@ -116,9 +116,10 @@ describe.each(testedVersions)('replicas of %s and of the checkout', (version) =>
   it.for(storesOf(version))(
     'share their work on %s through an upgrade and a rollback',
     TEST_OPTIONS,
-    async (store, { expect, onTestFinished }) => {
+    async (store, { expect, onTestFailed, onTestFinished }) => {
       const deployment = await Deployment.on(store)
       onTestFinished(() => deployment.close())
+      onTestFailed(() => console.log(deployment.logs))
       const rollout = new Rollout(deployment, version, expect)
       await Promise.all(peerIds.map((peer) => rollout.start(release, peer)))
       await rollout.replaceAll(checkout, 'SIGTERM')

@@ -57,9 +57,7 @@ const jobs: Story = async (scene) => {
   }
 }
 
-const commands: Story = async ({ expect, deployment, store, release }) => {
-  // With bully only peers can lead, and the replicas are all three of them.
-  if (store === 'bully') return async () => undefined
+const commands: Story = async ({ expect, deployment, release }) => {
   const run = (build: Build) =>
     deployment.mandate(build, 'run', 'backup', '--once-per', '24h', '--lease', '10s', '--', 'echo', 'ran')
   const first = await run(release)
@@ -92,7 +90,8 @@ const controls: Story = async (scene) => {
 const dismissals: Story = async (scene) => {
   const { expect, deployment, release, old, tick } = scene
   await old.call('fail', 'dismissed', tick, 'a known failure')
-  expect(await deployment.mandate(release, 'job', 'dismiss', 'jobs', 'dismissed')).toMatchObject({ code: 0 })
+  const dismissal = await deployment.mandate(release, 'job', 'dismiss', 'jobs', 'dismissed')
+  expect(dismissal, dismissal.stderr).toMatchObject({ code: 0 })
   await expect.poll(() => old.call('last', 'dismissed'), SLOWLY).toHaveProperty('dismissedAt')
   return recordsOf(scene, 'dismissed')
 }
@@ -158,25 +157,36 @@ const STORIES = [
   ['intervals', intervals],
 ] as const
 
+/** In these the CLI leads an election. With bully only peers can lead, and the replicas are all three of them. */
+const LED_BY_THE_CLI = [commands, dismissals]
+
 describe.each(testedVersions)('the checkout opens what %s has stored', (version) => {
   let release: Build
   beforeAll(async () => void (release = await built(version)))
 
-  it.for(storesOf(version))('on %s', TEST_OPTIONS, async (store, { expect, onTestFinished }) => {
-    const deployment = await Deployment.on(store)
-    onTestFinished(() => deployment.close())
-    const peers = isEmbedded(store) ? peerIds : peerIds.slice(0, 1)
-    const start = (build: Build) => peers.map((peer) => deployment.start(build, peer))[0]!
+  it.for(storesOf(version))(
+    'on %s',
+    TEST_OPTIONS,
+    async (store, { expect, onTestFailed, onTestFinished }) => {
+      const deployment = await Deployment.on(store)
+      onTestFinished(() => deployment.close())
+      onTestFailed(() => console.log(deployment.logs))
+      const peers = isEmbedded(store) ? peerIds : peerIds.slice(0, 1)
+      const start = (build: Build) => peers.map((peer) => deployment.start(build, peer))[0]!
 
-    const scene = { expect, deployment, store, release, old: start(release), tick: Date.now() - MINUTE_MS }
-    const checks = []
-    for (const [feature, story] of STORIES) if (has(version, feature)) checks.push(await story(scene))
-    if (store === 'raft' && has(version, 'snapshots')) await compact(scene)
-    checks.unshift(await elections(scene))
-    await Promise.all(deployment.replicas.map((replica) => replica.stop('SIGKILL')))
+      const scene = { expect, deployment, store, release, old: start(release), tick: Date.now() - MINUTE_MS }
+      const checks = []
+      for (const [feature, story] of STORIES) {
+        if (store === 'bully' && LED_BY_THE_CLI.includes(story)) continue
+        if (has(version, feature)) checks.push(await story(scene))
+      }
+      if (store === 'raft' && has(version, 'snapshots')) await compact(scene)
+      checks.unshift(await elections(scene))
+      await Promise.all(deployment.replicas.map((replica) => replica.stop('SIGKILL')))
 
-    const replica = start(checkout)
-    for (const check of checks) await check(replica)
-    expect(deployment.damage).toEqual([])
-  })
+      const replica = start(checkout)
+      for (const check of checks) await check(replica)
+      expect(deployment.damage).toEqual([])
+    },
+  )
 })

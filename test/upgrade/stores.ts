@@ -79,8 +79,12 @@ export const STORES = {
 
 export type Store = keyof typeof STORES
 
-/** A leader on these can use only a part of its lease, so a busy machine would end a short one. */
-const LONGER_LEASE_MS: Partial<Record<Store, number>> = { kubernetes: 10_000, zookeeper: 8000 }
+/** On a busy machine, these stores cannot keep a shorter lease alive. */
+const LONGER_LEASE_MS: Partial<Record<Store, number>> = {
+  kubernetes: 10_000,
+  mongodb: 10_000,
+  zookeeper: 8000,
+}
 
 export const leaseMsOf = (store: Store): number => LONGER_LEASE_MS[store] ?? 3000
 
