@@ -157,7 +157,7 @@ export function checkImports(files) {
     if (isTest(path)) continue
     const layer = layerOf(path)
     if (layer === undefined) {
-      problems.push(`${path}: belongs to no room; add the room to the table in scripts/check-imports.mjs`)
+      problems.push(`${path}: belongs to no layer; add the layer to the table in scripts/check-imports.mjs`)
       continue
     }
     const { specifiers, unread } = importsOf(text)

@@ -64,10 +64,10 @@ export class Contest {
 
   #leaderSince(since, ended) {
     const others = this.#candidates.filter((candidate) => candidate !== ended)
-    const look = () => {
+    const check = () => {
       for (const candidate of others) candidate.throwIfExited()
       return others.find(({ ledAt }) => ledAt > since)
     }
-    return until(look, 'a leader', PATIENCE_MS)
+    return until(check, 'a leader', PATIENCE_MS)
   }
 }

@@ -10,7 +10,7 @@ const say = (line) => writeSync(1, `${line}\n`)
 /** Clients load and connect in the background, which must not take CPU time from the next trial. */
 async function sayReadyWhenIdle() {
   // On a busy machine the process may never look idle.
-  for (let look = 0; look < 20; look++) {
+  for (let check = 0; check < 20; check++) {
     const before = performance.eventLoopUtilization()
     await sleep(50)
     if (performance.eventLoopUtilization(before).utilization < 0.1) break

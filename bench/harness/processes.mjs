@@ -25,9 +25,9 @@ export async function raftVoters() {
 }
 
 /** Polls until `look` returns something truthy, and resolves with that. */
-export async function until(look, what, patienceMs = 30_000) {
+export async function until(check, what, patienceMs = 30_000) {
   for (const endMs = now() + patienceMs; now() < endMs; await sleep(20)) {
-    const found = await look()
+    const found = await check()
     if (found) return found
   }
   throw new Error(`waited ${patienceMs} ms for ${what}`)

@@ -4,7 +4,7 @@ import type { Mark, Span } from '../view/facts.ts'
 import type { Run } from './run.ts'
 
 /** The true time between two samples of the run. */
-export const POLL_MS = 20
+export const SAMPLE_MS = 20
 
 /** One engine of a player. */
 export interface Lane {
@@ -22,7 +22,7 @@ export class History {
     return this.#spans.all
   }
 
-  /** Samples the run. Called once for each multiple of `POLL_MS`. */
+  /** Samples the run. Called once for each multiple of `SAMPLE_MS`. */
   look(run: Run): void {
     const { now } = run
     const leading = run.leading()
@@ -56,6 +56,6 @@ export class History {
 
   /** How long there were two leaders at once. */
   overlapMs(ms: number): number {
-    return POLL_MS * this.#overlaps.filter((at) => at <= ms).length
+    return SAMPLE_MS * this.#overlaps.filter((at) => at <= ms).length
   }
 }

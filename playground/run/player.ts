@@ -2,7 +2,7 @@
  * Plays a scenario with one engine or two. Each change by the user becomes an action of the plan, and the run starts
  * again from the beginning. So the scenario alone determines the whole run, and the user can go back to any time.
  */
-import { History, POLL_MS, type Lane } from './history.ts'
+import { History, SAMPLE_MS, type Lane } from './history.ts'
 import { Playback, speedFor } from './playback.ts'
 import { Run } from './run.ts'
 import type { Scenario } from './scenario.ts'
@@ -54,9 +54,9 @@ export class Player extends Playback {
     while (this.#poll());
   }
 
-  /** Moves on to the next multiple of `POLL_MS`. False: the story is over. */
+  /** Moves on to the next multiple of `SAMPLE_MS`. False: the story is over. */
   #poll(): boolean {
-    this.#knownMs += POLL_MS
+    this.#knownMs += SAMPLE_MS
     for (const { run, history } of this.lanes) {
       run.moveTo(this.#knownMs)
       history.look(run)
@@ -68,7 +68,7 @@ export class Player extends Playback {
     const target = Math.min(this.endMs, Math.max(FIRST_MS, ms))
     if (target < this.nowMs)
       this.lanes = this.lanes.map(({ history }, at) => ({ run: new Run(this.scenario, at), history }))
-    while (this.#knownMs + POLL_MS <= target) this.#poll()
+    while (this.#knownMs + SAMPLE_MS <= target) this.#poll()
     for (const { run } of this.lanes) run.moveTo(target)
     this.seenMs = Math.max(this.seenMs, target)
   }

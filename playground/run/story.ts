@@ -48,7 +48,7 @@ export class Chapter {
     this.begins = [story.fromMs]
   }
 
-  /** Called once for each multiple of `POLL_MS`. Returns false if the story is over. */
+  /** Called once for each multiple of `SAMPLE_MS`. Returns false if the story is over. */
   look(lanes: readonly Lane[], atMs: number): boolean {
     const { story, begins } = this
     if (atMs < story.fromMs) return true

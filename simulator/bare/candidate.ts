@@ -87,8 +87,8 @@ export class BareCandidate {
   cancel(election: string): void {
     const standing = this.#standing(election)
     if (standing?.candidacy == null) return
-    const news = { at: String(this.#world.clock.monotonicMs()) }
-    if (standing.leadership !== null) void standing.candidacy.proclaim(news, undefined)
+    const metadata = { at: String(this.#world.clock.monotonicMs()) }
+    if (standing.leadership !== null) void standing.candidacy.proclaim(metadata, undefined)
     else this.#leave(standing, 'resigned')
   }
 

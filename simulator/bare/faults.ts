@@ -3,18 +3,18 @@ import { perfectQuality, type CoreAction } from '../core/core-plan.ts'
 import type { Way } from '../plan/plan.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 import type { Stream } from '../plan/random-streams.ts'
-import type { Machine, Surroundings, Words } from './surroundings.ts'
+import type { Machine, BareEnv, Words } from './environment.ts'
 
 type CallAction = Extract<CoreAction, { place: number }>
 type Affliction = Exclude<Extract<CoreAction, { process: string }>, { type: 'accuse' }>
 
 export class Faults<W extends Words> {
-  readonly #world: Surroundings<W>
+  readonly #world: BareEnv<W>
   readonly #scheduler: Scheduler
   readonly #chance: Stream
   #healed = false
 
-  constructor(world: Surroundings<W>) {
+  constructor(world: BareEnv<W>) {
     const { plan, scheduler, chance, machines } = world
     this.#world = world
     this.#scheduler = scheduler

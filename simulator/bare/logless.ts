@@ -17,7 +17,7 @@ import { LoglessEngine } from '../../src/embedded/cluster/logless/logless-engine
 import type { EngineTap } from '../../src/embedded/cluster/logless/peer-options.ts'
 import type { ElectionStatus, LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
 import type { BareLife, BareSession } from './session-life.ts'
-import type { BareEngine, BarePeerOptions, Machine } from './surroundings.ts'
+import type { BareEngine, BarePeerOptions, Machine } from './environment.ts'
 import { BareWorld } from './world.ts'
 
 export type Answered<Reply> = Extract<AnswerMessage<Reply>, { type: 'answer' }>

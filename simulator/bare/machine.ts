@@ -7,7 +7,7 @@ import { dueAt } from '../time/process-clock.ts'
 import { Stream } from '../plan/random-streams.ts'
 import { BareDisk } from './disk.ts'
 import { BareProcess } from './process.ts'
-import type { Machine, Surroundings, Words } from './surroundings.ts'
+import type { Machine, BareEnv, Words } from './environment.ts'
 
 export class BareMachine<W extends Words> implements Machine<W>, Receiver<W['toPeer']> {
   readonly id: string
@@ -17,9 +17,9 @@ export class BareMachine<W extends Words> implements Machine<W>, Receiver<W['toP
   readonly disk: BareDisk
   process: BareProcess<W> | null = null
   run = 0
-  readonly #world: Surroundings<W>
+  readonly #world: BareEnv<W>
 
-  constructor(world: Surroundings<W>, place: number, plan: CorePeerPlan) {
+  constructor(world: BareEnv<W>, place: number, plan: CorePeerPlan) {
     const { scheduler } = world
     this.#world = world
     this.id = plan.name

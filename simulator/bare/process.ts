@@ -11,12 +11,12 @@ import type { TransportEvents } from '../../src/seams/transport.ts'
 import type { Incarnation } from '../world/incarnation.ts'
 import { ProcessClock } from '../time/process-clock.ts'
 import { BareCandidate } from './candidate.ts'
-import type { BareEngine, BarePeerOptions, Machine, Running, Surroundings, Words } from './surroundings.ts'
+import type { BareEngine, BarePeerOptions, Machine, Running, BareEnv, Words } from './environment.ts'
 
 export class BareProcess<W extends Words> implements Running<W> {
   readonly incarnation: Incarnation
   readonly candidates: readonly BareCandidate[]
-  readonly #world: Surroundings<W>
+  readonly #world: BareEnv<W>
   readonly #machine: Machine<W>
   readonly #peer: EmbeddedPeer<W['toPeer'], W['fromHolder'], W['toHolder']>
   readonly #events: TransportEvents<W['toPeer'], W['fromHolder']>
@@ -28,7 +28,7 @@ export class BareProcess<W extends Words> implements Running<W> {
   /** Assigned while the peer is created. */
   engine!: BareEngine<W>
 
-  constructor(world: Surroundings<W>, machine: Machine<W>, incarnation: Incarnation) {
+  constructor(world: BareEnv<W>, machine: Machine<W>, incarnation: Incarnation) {
     this.#world = world
     this.#machine = machine
     this.incarnation = incarnation
@@ -147,8 +147,8 @@ export class BareProcess<W extends Words> implements Running<W> {
 /** Called with each record as soon as the engine passes it on, before the end of the event batch. */
 function watchWrites(disk: DiskQueue<LogRecord>, persists: (record: LogRecord) => void): void {
   const write = disk.write.bind(disk)
-  disk.write = (room, sequence, records, done) => {
+  disk.write = (core, sequence, records, done) => {
     for (const record of records) persists(record)
-    write(room, sequence, records, done)
+    write(core, sequence, records, done)
   }
 }

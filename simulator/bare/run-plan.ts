@@ -6,7 +6,7 @@ import { EVENTS_KEPT, explaining } from '../sweep/explaining.ts'
 import type { FoundViolation, Line, SeedSummary } from '../sweep/summary.ts'
 import { Trace } from '../history/trace.ts'
 import { ClaimBroken } from './claim-broken.ts'
-import type { BareLog } from './surroundings.ts'
+import type { BareLog } from './environment.ts'
 import type { BareWorld } from './world.ts'
 
 /** The parts of a world that a run uses. */

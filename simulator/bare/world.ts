@@ -21,9 +21,9 @@ import type {
   BarePeerOptions,
   Machine,
   OwnAction,
-  Surroundings,
+  BareEnv,
   Words,
-} from './surroundings.ts'
+} from './environment.ts'
 import type { Claims } from './leadership-claims.ts'
 
 /** The state of one election at some instant. */
@@ -35,7 +35,7 @@ export interface Seen {
   readonly leaders: readonly Leadership[]
 }
 
-export abstract class BareWorld<W extends Words> implements Surroundings<W> {
+export abstract class BareWorld<W extends Words> implements BareEnv<W> {
   readonly name: string
   readonly plan: CorePlan
   readonly scheduler: Scheduler

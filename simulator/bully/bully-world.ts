@@ -5,7 +5,7 @@ import type { Core, CoreStart } from '../../src/embedded/cluster/logless/core.ts
 import type { EngineTap } from '../../src/embedded/cluster/logless/peer-options.ts'
 import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
 import { LoglessWorld, writtenIn, type LoglessWords } from '../bare/logless.ts'
-import type { BareLog, Machine } from '../bare/surroundings.ts'
+import type { BareLog, Machine } from '../bare/environment.ts'
 import type { CorePlan } from '../core/core-plan.ts'
 import type { Trace } from '../history/trace.ts'
 import { BullyClaims } from './bully-claims.ts'

@@ -21,7 +21,7 @@ import type {
 } from '../../src/embedded/protocols/raft/types.ts'
 import type { Command } from '../../src/embedded/protocols/registry/types.ts'
 import type { BareLife, BareSession } from '../bare/session-life.ts'
-import type { BareEngine, BareLog, BarePeerOptions, Machine, OwnAction } from '../bare/surroundings.ts'
+import type { BareEngine, BareLog, BarePeerOptions, Machine, OwnAction } from '../bare/environment.ts'
 import { BareWorld } from '../bare/world.ts'
 import type { Trace } from '../history/trace.ts'
 import { CoreClaims } from './core-claims.ts'

@@ -95,9 +95,9 @@ export class RaftSession {
         return true
       },
       stands: async () => null,
-      proclaim: async (news) => {
+      proclaim: async (newMetadata) => {
         const token = this.#granted.get(election)
-        if (token !== undefined) this.#ask([{ type: 'proclaim', election, token, metadata: news }])
+        if (token !== undefined) this.#ask([{ type: 'proclaim', election, token, metadata: newMetadata }])
         return 'unknown'
       },
       over: () => {

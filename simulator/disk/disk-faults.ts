@@ -1,7 +1,7 @@
 /** The faults of a disk, and what becomes of the process that uses it. */
 import type { Disk } from './disk.ts'
 import type { Snapshot } from './disk-image.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import type { Scheduler } from '../time/scheduler.ts'
 
 /** The machine with the disk. */
@@ -11,7 +11,7 @@ export interface DiskOwner {
   readonly ruined: boolean
   /** Counts and reports a fault. */
   did(fault: string): void
-  tell(reported: Told): void
+  tell(reported: Reported): void
   crash(fault: string, backAfterMs: number | null): void
   startAfter(ms: number): void
 }

@@ -4,7 +4,7 @@ import { nameOf, Violated, type CheckContext, type Checker, type Invariant } fro
 import { WholeLog } from '../disk/whole-log.ts'
 
 /** An event of a process or of the world. Place and time are added. */
-export type Told = HistoryEvent extends infer Event
+export type Reported = HistoryEvent extends infer Event
   ? Event extends HistoryEvent
     ? Omit<Event, 'at' | 'sequence' | 'process' | 'run'>
     : never
@@ -83,7 +83,7 @@ export class Judge {
     return seats
   }
 
-  tell(at: number, process: string, run: number, reported: Told): void {
+  tell(at: number, process: string, run: number, reported: Reported): void {
     this.show(Object.assign({ at, sequence: this.next(), process, run }, reported))
   }
 

@@ -19,7 +19,7 @@ import type {
 import { majoritySize } from '../../src/embedded/protocols/quorum/majority.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import { LoglessWorld, writtenIn, type LoglessWords } from '../bare/logless.ts'
-import type { BareLog, Machine } from '../bare/surroundings.ts'
+import type { BareLog, Machine } from '../bare/environment.ts'
 import type { CorePlan } from '../core/core-plan.ts'
 import type { Trace } from '../history/trace.ts'
 import { PaxosClaims } from './paxos-claims.ts'

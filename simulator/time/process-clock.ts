@@ -41,10 +41,10 @@ export class ProcessClock implements Clock {
   }
 
   /** Readings inside `check` neither count as calls nor cause faults. */
-  inspect<T>(check: () => T): T {
+  inspect<T>(read: () => T): T {
     this.#inspected = true
     try {
-      return check()
+      return read()
     } finally {
       this.#inspected = false
     }

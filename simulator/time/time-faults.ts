@@ -2,7 +2,7 @@
 import type { ClockJumps } from './clock-jumps.ts'
 import type { Disk } from '../disk/disk.ts'
 import type { Incarnation, SeamCall } from '../world/incarnation.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import type { MachineClock } from './machine-clock.ts'
 import { dueAt } from './process-clock.ts'
 import type { Scheduler } from './scheduler.ts'
@@ -14,7 +14,7 @@ export interface ClockOwner {
   readonly process: Incarnation | null
   /** Counts and reports a fault. */
   did(fault: string): void
-  tell(reported: Told): void
+  tell(reported: Reported): void
 }
 
 export class TimeFaults {

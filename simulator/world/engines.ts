@@ -16,7 +16,7 @@ import type { Transport } from '../../src/seams/transport.ts'
 import { longestLeaseMs } from '../plan/draw-lease.ts'
 import type { AnyPeerMessage, EngineReply, EngineRequest } from '../history/history.ts'
 import type { Incarnation } from './incarnation.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import type { Network } from '../network/network.ts'
 import { makeHandshakeOlder, OLDER_LOG_BYTES_MAX, olderWire } from '../variants/older-peers.ts'
 import type { Plan, ProcessPlan } from '../plan/plan.ts'
@@ -48,7 +48,7 @@ export interface Seams {
   readonly chance: Stream
   readonly tap: TransportTap
   readonly wholeLog: WholeLog
-  tell(reported: Told): void
+  tell(reported: Reported): void
 }
 
 export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
@@ -130,7 +130,7 @@ export function peersOf({ processes }: Plan): string[] {
 }
 
 function engineTap<Request extends EngineRequest, Reply extends EngineReply>(
-  emit: (reported: Told) => void,
+  emit: (reported: Reported) => void,
 ): EngineTap<Request, Reply> {
   return {
     asked: (from, request) => emit({ type: 'asked', from, request }),

@@ -1,7 +1,7 @@
 /** One leadership: its application checks it, writes, and may give it up. All of that is reported to the history. */
 import { MandateError } from '../../src/errors.ts'
 import { HeldLeadership, type Leadership } from '../../src/election/leadership.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import type { PlaceOptions, PlaceWorld } from './place-world.ts'
 
 export class LeadershipInUse {
@@ -91,7 +91,7 @@ export class LeadershipInUse {
 }
 
 /** For calls that never reject. */
-export function reportEnd(call: Promise<unknown>, end: Told, world: PlaceWorld): void {
+export function reportEnd(call: Promise<unknown>, end: Reported, world: PlaceWorld): void {
   call.then(
     () => world.tell(end),
     (error: unknown) => world.tell({ type: 'failed', during: 'a call that never rejects', error }),

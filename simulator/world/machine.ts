@@ -5,7 +5,7 @@ import { DiskFaults, type DiskOwner } from '../disk/disk-faults.ts'
 import { CLUSTER } from './engines.ts'
 import { longestLeaseMs } from '../plan/draw-lease.ts'
 import { Incarnation, type SeamCall } from './incarnation.ts'
-import type { Judge, Told } from '../history/judge.ts'
+import type { Judge, Reported } from '../history/judge.ts'
 import { MachineClock } from '../time/machine-clock.ts'
 import type { Host, Network } from '../network/network.ts'
 import type { PlaceWorld } from './place-world.ts'
@@ -249,7 +249,7 @@ export class Machine implements Host, DiskOwner, ClockOwner {
     this.tell({ type: 'fault', fault })
   }
 
-  tell(reported: Told): void {
+  tell(reported: Reported): void {
     const process = this.#process
     if (process?.alive !== true && reported.type !== 'fault') return
     this.#options.judge.tell(this.#options.scheduler.now, this.name, process?.run ?? 0, reported)

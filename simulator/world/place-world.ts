@@ -2,14 +2,14 @@
 import type { Backend } from '../../src/contract/backend.ts'
 import type { Incarnation } from './incarnation.ts'
 import type { LiveLeadership } from '../invariants/invariant.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import type { PlacePlan } from '../plan/plan.ts'
 import type { ProcessClock } from '../time/process-clock.ts'
 import type { Stream } from '../plan/random-streams.ts'
 
 /** What a simulated candidate may call in its world. */
 export interface PlaceWorld {
-  tell(reported: Told): void
+  tell(reported: Reported): void
   /** Returns a number that is unique in the simulation. */
   nextAttempt(): number
   nextObserver(): number

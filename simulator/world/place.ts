@@ -7,7 +7,7 @@ import type { Leadership } from '../../src/election/leadership.ts'
 import type { ElectionState } from '../../src/election/observe.ts'
 import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { Timer } from '../../src/seams/clock.ts'
-import type { Told } from '../history/judge.ts'
+import type { Reported } from '../history/judge.ts'
 import { codeOf, LeadershipInUse, reportEnd } from './leadership-in-use.ts'
 import type { PlaceOptions } from './place-world.ts'
 import type { PlacePlan } from '../plan/plan.ts'
@@ -267,7 +267,7 @@ export class Place {
     }
   }
 
-  #emit(reported: Told): void {
+  #emit(reported: Reported): void {
     this.#options.world.tell(reported)
   }
 }

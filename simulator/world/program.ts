@@ -7,7 +7,7 @@ import type { Disk } from '../disk/disk.ts'
 import { storageOn } from '../disk/disk-storage.ts'
 import { driverOver, peersOf, type Seams } from './engines.ts'
 import type { Incarnation } from './incarnation.ts'
-import type { Judge, Told } from '../history/judge.ts'
+import type { Judge, Reported } from '../history/judge.ts'
 import type { Network } from '../network/network.ts'
 import { Place } from './place.ts'
 import type { PlaceWorld } from './place-world.ts'
@@ -169,7 +169,7 @@ export class Program {
     if (during === 'writing the log' || during === 'a step of the protocol') this.#options.over('failed')
   }
 
-  #emit(reported: Told): void {
+  #emit(reported: Reported): void {
     this.#options.world.tell(reported)
   }
 }

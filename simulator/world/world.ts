@@ -3,7 +3,7 @@ import { peersOf } from './engines.ts'
 import type { CheckContext, Invariant, LiveLeadership } from '../invariants/invariant.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import type { Incarnation } from './incarnation.ts'
-import { Judge, type Told } from '../history/judge.ts'
+import { Judge, type Reported } from '../history/judge.ts'
 import { Machine } from './machine.ts'
 import { Network } from '../network/network.ts'
 import { afflict, callFrom } from './play-action.ts'
@@ -221,8 +221,8 @@ export class World {
   // ---- what processes do --------------------------------------------------------------------------------------------
 
   #worldOf(process: Incarnation): PlaceWorld {
-    const emit = (reported: Told): void => process.act(() => heard(reported))
-    const heard = (reported: Told): void => {
+    const emit = (reported: Reported): void => process.act(() => heard(reported))
+    const heard = (reported: Reported): void => {
       if (!process.alive) return
       if (reported.type === 'led') {
         this.counts.raftElections++
@@ -254,7 +254,7 @@ export class World {
       if (one.holder === process) this.#leaderships.delete(attempt)
   }
 
-  #emit(reported: Told): void {
+  #emit(reported: Reported): void {
     this.judge.tell(this.scheduler.now, '', 0, reported)
   }
 

@@ -235,11 +235,11 @@ async function outcomeWhileHealthy(
 
 /** Resigns when the candidate is unhealthy. In `lead()` the work drains first. */
 function handOverWhenUnhealthy(health: HealthWatch, leadership: HeldLeadershipBase): void {
-  const unused = health.use()
+  const releaseHealthChecks = health.use()
   const unwatch = health.onceUnhealthy(() => leadership.end('unhealthy', health.cause))
   void leadership.lost.then(() => {
     unwatch()
-    unused()
+    releaseHealthChecks()
   })
 }
 

@@ -74,7 +74,7 @@ export class Attempt {
   #isOver = false
   #isHandover = false
   /** The error of a run that timed out or was cancelled. */
-  #verdict: MandateError | undefined
+  #stopError: MandateError | undefined
 
   constructor(
     plan: AttemptPlan,
@@ -101,14 +101,14 @@ export class Attempt {
     const { timeoutMs } = this.#settings
     if (timeoutMs !== Infinity) this.#timers.push(this.#clock.setTimer(timeoutMs, () => this.stop('timeout')))
     // A cancellation may have arrived while the start was being recorded.
-    const working = (async () => this.#verdict ?? this.plan.work(this.run))()
+    const working = (async () => this.#stopError ?? this.plan.work(this.run))()
     const settling = working.then(
       (): Settled => 'returned',
       (error: unknown): Settled => ({ error }),
     )
     void settling.then(() => this.#finish())
     this.result = Promise.race([settling, this.over]).then(() =>
-      this.#verdict === undefined ? working : Promise.reject(this.#verdict),
+      this.#stopError === undefined ? working : Promise.reject(this.#stopError),
     )
     this.result.catch(() => undefined)
     const settled = await Promise.race([settling, this.#abandoned.promise])
@@ -122,11 +122,11 @@ export class Attempt {
     if (this.#isOver || this.#reasons.has(reason)) return
     this.#reasons.add(reason)
     if (this.run.isValid()) this.#isHandover = reason === 'closed' || reason === 'drained'
-    if (reason === 'timeout' || reason === 'cancelled') this.#verdict ??= this.#errorFor(reason)
+    if (reason === 'timeout' || reason === 'cancelled') this.#stopError ??= this.#errorFor(reason)
     if (reason !== 'drained')
       this.#timers.push(this.#clock.setTimer(this.#settings.leaseMs, () => this.#abandon(reason)))
     end?.()
-    this.run.end('resigned', this.#verdict)
+    this.run.end('resigned', this.#stopError)
   }
 
   allowRelease(): void {
@@ -151,7 +151,7 @@ export class Attempt {
     const failure = this.#failureIn(settled)
     // A closed replica is about to exit, which ends its work as a crash would.
     const isStuck = [...this.#reasons].some((reason) => reason !== 'closed' && reason !== 'drained')
-    const verdict = settled === undefined && isStuck ? this.#abandonment() : this.#verdict
+    const verdict = settled === undefined && isStuck ? this.#abandonment() : this.#stopError
     if (verdict !== undefined) {
       const failed = { outcome: 'failed', failure: { error: verdict } } as const
       const mayRetry = settled !== undefined && !this.#reasons.has('cancelled') && !this.plan.isOpaque
@@ -199,8 +199,8 @@ export class Attempt {
 
   #abandonment(): MandateError {
     const afterMs = this.#settings.leaseMs
-    const stopped = this.#verdict?.message ?? `the run was stopped because ${this.#why()}`
+    const stopped = this.#stopError?.message ?? `the run was stopped because ${this.#why()}`
     const message = `${stopped}, and was abandoned when its work had not ended ${formatDuration(afterMs)} later`
-    return new MandateError('TIMEOUT', message, { afterMs }, { cause: this.#verdict })
+    return new MandateError('TIMEOUT', message, { afterMs }, { cause: this.#stopError })
   }
 }

@@ -7,7 +7,7 @@ import { DEPLOY_MS } from './listing.ts'
 import { hasBegun, openKind, readRow, type StoredJob } from './stored-job.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
-/** The share of the time in which a tick can still begin that it may spend waiting for its wave. */
+/** A tick waits for its wave for at most this fraction of the time that it has left to start. */
 const WAVE_SHARE = 1 / 4
 /** Most runs are over within this time, and need no standby. */
 const STAND_BY_AFTER_MS = 1000

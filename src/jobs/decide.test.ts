@@ -19,7 +19,7 @@ import { Timetable } from './timetable.ts'
 const timetable = new Timetable((afterMs) => (Math.floor(afterMs / 100_000) + 1) * 100_000, 0)
 const TICK = 100_000
 const TRIGGER = 90_000
-const GUESS: RunEnd = { outcome: 'interrupted', endedAt: null }
+const PRESUMED: RunEnd = { outcome: 'interrupted', endedAt: null }
 const SUCCESS: RunEnd = { outcome: 'succeeded', endedAt: 101_000 }
 const failure = (retryAt?: number): RunEnd => ({ outcome: 'failed', endedAt: 101_000, error: 'no', retryAt })
 
@@ -155,7 +155,7 @@ describe("another replica's run", () => {
       'report interrupted, record tick interrupted, begin tick 100',
     ],
     'is not repeated once the next tick is due': [
-      { record: withEnd(record, GUESS), repeats: true, nowMs: 200_000 },
+      { record: withEnd(record, PRESUMED), repeats: true, nowMs: 200_000 },
       '',
     ],
     'is not repeated after a cancellation': [
@@ -163,16 +163,16 @@ describe("another replica's run", () => {
       'report interrupted, record tick interrupted for good',
     ],
     'is not repeated after the cancellation is gone': [
-      { record: withoutFurtherAttempts(withEnd(record, GUESS), 'tick'), repeats: true },
+      { record: withoutFurtherAttempts(withEnd(record, PRESUMED), 'tick'), repeats: true },
       '',
     ],
     'is looked at again if its replica may still deliver a retry': [
-      { record: withEnd(record, GUESS), retries: 1, view: 'read' },
+      { record: withEnd(record, PRESUMED), retries: 1, view: 'read' },
       'rest, look at 111',
     ],
-    'is no longer looked at an hour after that guess': [
+    'is no longer polled an hour after that': [
       {
-        record: withEnd(record, GUESS),
+        record: withEnd(record, PRESUMED),
         retries: 1,
         view: 'read',
         guess: { token: record.token, seenAtMs: -3_600_000 },
@@ -231,18 +231,23 @@ describe('a trigger', () => {
       'begin trigger 90',
     ],
     'is repeated while its request is stored': [
-      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], repeats: true },
+      { record: ended('trigger', 'b', PRESUMED), controls: [trigger(true)], repeats: true },
       'begin trigger 90',
     ],
     'that is finished gets its request removed': [
-      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], view: 'read' },
+      { record: ended('trigger', 'b', PRESUMED), controls: [trigger(true)], view: 'read' },
       'campaign',
     ],
     'that is finished keeps no replica campaigning if that removal fails': [
-      { record: ended('trigger', 'b', GUESS), controls: [trigger(true)], view: 'read', removed: [TRIGGER] },
+      {
+        record: ended('trigger', 'b', PRESUMED),
+        controls: [trigger(true)],
+        view: 'read',
+        removed: [TRIGGER],
+      },
       'rest',
     ],
-    'is not revived by a later `repeat`': [{ record: ended('trigger', 'b', GUESS), repeats: true }, ''],
+    'is not revived by a later `repeat`': [{ record: ended('trigger', 'b', PRESUMED), repeats: true }, ''],
   })
 })
 
@@ -251,7 +256,7 @@ describe('a false start', () => {
   table({
     'begins without a report': [{ ...own, asked: asked() }, 'begin tick 100, look at 115'],
     'begins although a standby has called it interrupted': [
-      { ...own, record: withEnd(own.record, GUESS), asked: asked() },
+      { ...own, record: withEnd(own.record, PRESUMED), asked: asked() },
       'begin tick 100, look at 115',
     ],
     'goes before a trigger, so that two runs are never open': [
@@ -270,41 +275,45 @@ describe('a false start', () => {
 })
 
 describe('an outcome that could not be written', () => {
-  const guessed = ended('tick', 'me', GUESS)
+  const presumed = ended('tick', 'me', PRESUMED)
   const ends = unwritten('tick', failure(105_000))
   table({
-    'needs the election': [{ record: guessed, ends: unwritten('tick', SUCCESS), view: 'read' }, 'campaign'],
+    'needs the election': [{ record: presumed, ends: unwritten('tick', SUCCESS), view: 'read' }, 'campaign'],
     'closes its run': [
       { record: started('tick', 'me'), ends: unwritten('tick', SUCCESS) },
       'record tick succeeded',
     ],
-    'replaces a guess, with its retry': [
-      { record: guessed, ends },
+    'replaces a presumed interruption, with its retry': [
+      { record: presumed, ends },
       'record tick failed with retry, begin tick 100',
     ],
     'retries a trigger whose request a standby has removed': [
-      { record: ended('trigger', 'me', GUESS), ends: unwritten('trigger', failure(105_000)) },
+      { record: ended('trigger', 'me', PRESUMED), ends: unwritten('trigger', failure(105_000)) },
       'record trigger failed with retry, begin trigger 90',
     ],
     'does not bring back a retry that was ruled out': [
-      { record: withoutFurtherAttempts(guessed, 'tick'), ends },
+      { record: withoutFurtherAttempts(presumed, 'tick'), ends },
       'record tick failed for good',
     ],
-    'is dropped after a later attempt': [{ record: ended('tick', 'b', GUESS, guessed), ends }, ''],
+    'is dropped after a later attempt': [{ record: ended('tick', 'b', PRESUMED, presumed), ends }, ''],
     'is dropped after a run of the other kind': [
-      { record: ended('trigger', 'b', SUCCESS, guessed), ends },
+      { record: ended('trigger', 'b', SUCCESS, presumed), ends },
       '',
     ],
     'is dropped during a run of the other kind': [
-      { record: started('trigger', 'b', guessed), ends },
+      { record: started('trigger', 'b', presumed), ends },
       'report interrupted, record trigger interrupted',
     ],
   })
 
   test('counts although a later tick was missed', () => {
-    const given = { record: withMissed(guessed, [200_000]), ends: unwritten('tick', SUCCESS), nowMs: 210_000 }
+    const given = {
+      record: withMissed(presumed, [200_000]),
+      ends: unwritten('tick', SUCCESS),
+      nowMs: 210_000,
+    }
     const { step } = decide(factsOf(given))
-    const record = step.is === 'write' ? step.record : guessed
+    const record = step.is === 'write' ? step.record : presumed
     expect(record).toMatchObject({ outcome: 'missed', lastSuccessAt: 101_000, counts: { succeeded: 1 } })
     expect(record.history?.map(([, outcome]) => outcome)).toEqual(['missed', 'succeeded'])
     expect(decide(factsOf({ ...given, record })).pending.ends).toEqual([])
@@ -315,9 +324,9 @@ describe('an outcome that could not be written', () => {
     expect(openKind(decide(factsOf(given)).knownRecord)).toBeUndefined()
   })
 
-  test('takes the place of the guess in the history, and lowers no count', () => {
-    const { step } = decide(factsOf({ record: guessed, ends }))
-    const record = step.is === 'write' ? step.record : guessed
+  test('takes the place of the presumed interruption in the history, and lowers no count', () => {
+    const { step } = decide(factsOf({ record: presumed, ends }))
+    const record = step.is === 'write' ? step.record : presumed
     expect(record).toMatchObject({ error: 'no', failures: 1, counts: { interrupted: 1, failed: 1 } })
     expect(record.history?.map(([, outcome]) => outcome)).toEqual(['failed'])
     expect(openKind(record)).toBeUndefined()

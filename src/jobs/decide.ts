@@ -8,7 +8,7 @@ import type { AskedTick, Draft, Facts, Pending, Report, RunId } from './facts.ts
 import { withoutForgottenTicks } from './tombstones.ts'
 import { dueAt, finishedTriggers, isLate, mayRepeat, nextRuns, runState } from './run-rules.ts'
 import { enterSkipped, giveUp, isPaused, skip } from './skipped-ticks.ts'
-import { isGuess, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
+import { isPresumedInterrupted, RUN_KINDS, runIn, withEnd, withLateEnd } from './stored-job.ts'
 import { withoutFurtherAttempts, type RunKind, type StoredJob } from './stored-job.ts'
 
 export interface Decision {
@@ -33,15 +33,17 @@ export type Step =
 
 const POLL_FIRST_MS = 1000
 const POLL_MAX_MS = 30_000
-/** For this long after a guess, the replica of that run is expected to come back with the true outcome. */
-const GUESS_WATCHED_MS = 3_600_000
+/** For this long after a presumed interruption, the run's replica may still come back with the true outcome. */
+const LATE_OUTCOME_MS = 3_600_000
 
 export function decide(facts: Facts): Decision {
-  const known = recordGuess(reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))))
-  const held = enterSkipped(RUN_KINDS.reduce(closeRun, known))
-  const record = facts.timetable?.withNextTick(held.record) ?? held.record
-  const begin = dueRun(held)
-  const { reports, pending, record: knownRecord } = facts.view === 'held' ? held : known
+  const known = trackPresumedInterruption(
+    reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))),
+  )
+  const asLeader = enterSkipped(RUN_KINDS.reduce(closeRun, known))
+  const record = facts.timetable?.withNextTick(asLeader.record) ?? asLeader.record
+  const begin = dueRun(asLeader)
+  const { reports, pending, record: knownRecord } = facts.view === 'held' ? asLeader : known
   const decision = { reports, knownRecord, pending, pollAtMs: nextPollAtMs(known) }
   if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
@@ -50,11 +52,11 @@ export function decide(facts: Facts): Decision {
     record !== facts.record ||
     facts.isRecordLost ||
     pending.givenUp.length > 0 ||
-    finishedTriggers(held).some((id) => pending.removed?.includes(id) !== true)
+    finishedTriggers(asLeader).some((id) => pending.removed?.includes(id) !== true)
   return { ...decision, step: { is: hasWork ? 'campaign' : 'rest' } }
 }
 
-/** Enters the ends that could not be written, and forgets those for which the record has no place any more. */
+/** Applies the outcomes that could not be written to the record, and drops those that no longer change it. */
 function applyEnds(draft: Draft): Draft {
   let { record } = draft
   const ends = draft.pending.ends.filter(({ kind, started, end }) => {
@@ -70,10 +72,11 @@ function dropForgottenTicks(draft: Draft): Draft {
 }
 
 /** The replica of a run that seems interrupted may still deliver its failure, and with it a retry. */
-function recordGuess(draft: Draft): Draft {
+function trackPresumedInterruption(draft: Draft): Draft {
   const { record, pending, settings, timetable, nowMs } = draft
   const run = runIn(record, record.latest ?? 'tick')
-  const mayBeRetried = timetable !== undefined && settings.retries > 0 && isGuess(run) && run.isFinal !== true
+  const mayBeRetried =
+    timetable !== undefined && settings.retries > 0 && isPresumedInterrupted(run) && run.isFinal !== true
   const seen = pending.guess?.token === run.token ? pending.guess : { token: run.token, seenAtMs: nowMs }
   return { ...draft, pending: { ...pending, guess: mayBeRetried ? seen : undefined } }
 }
@@ -144,7 +147,7 @@ function nextPollAtMs(facts: Facts): number {
   for (const { askedAtMs, deadline } of pending.asked) times.push(deadline, backOff(askedAtMs, nowMs))
   times.push(...pending.givenUp.flatMap(({ verdictAtMs }) => verdictAtMs ?? []))
   const { seenAtMs = -Infinity } = pending.guess ?? {}
-  if (nowMs - seenAtMs < GUESS_WATCHED_MS) times.push(backOff(seenAtMs, nowMs))
+  if (nowMs - seenAtMs < LATE_OUTCOME_MS) times.push(backOff(seenAtMs, nowMs))
   return Math.min(...times.filter((atMs) => atMs > nowMs))
 }
 

@@ -11,7 +11,7 @@ export interface Facts {
   readonly isRecordLost: boolean
   readonly controls: JobControls
   readonly pending: Pending
-  readonly view: View
+  readonly view: Freshness
   /** After a read, this is the time at which it was sent. */
   readonly nowMs: number
   readonly settings: JobSettings
@@ -29,7 +29,7 @@ export interface Facts {
  * - `unreadable`: that read has failed.
  * - `remembered`: the store was not asked.
  */
-export type View = 'held' | 'read' | 'unreadable' | 'remembered'
+export type Freshness = 'held' | 'read' | 'unreadable' | 'remembered'
 
 /** What this replica knows, and the record does not show yet. */
 export interface Pending {
@@ -42,7 +42,7 @@ export interface Pending {
   /** The starts that it may have recorded, although it never called the work. */
   readonly falseStarts: readonly (RunId & { readonly token: string })[]
   readonly ends: readonly UnwrittenEnd[]
-  /** When it first saw that the latest run, which has this token, was recorded as interrupted by a guess. */
+  /** When it first saw that the latest run, which has this token, was presumed to be interrupted. */
   readonly guess?: { readonly token: string | null; readonly seenAtMs: number } | undefined
   /** The finished triggers that it has set out to remove from the controls. It tries only once without another reason. */
   readonly removed?: readonly number[]

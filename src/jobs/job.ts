@@ -11,7 +11,7 @@ import { pauseAtMost } from '../waiting/pause.ts'
 import type { JobWork } from './attempt.ts'
 import { withoutTriggers } from './controls.ts'
 import { decide, type Step } from './decide.ts'
-import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type View } from './facts.ts'
+import { NOTHING_PENDING, withAsked, withoutAsked, type Facts, type RunId, type Freshness } from './facts.ts'
 import { holdElection } from './hold-election.ts'
 import type { JobDeps } from './job-deps.ts'
 import { Listing } from './listing.ts'
@@ -24,7 +24,7 @@ import { TickCall, type TickPlan } from './tick-call.ts'
 import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** What a decision rests on: the record as this replica remembers it, or the result of a read. */
-type RecordView =
+type RecordReading =
   | { readonly view: 'remembered' }
   | { readonly view: 'read'; readonly sentAtMs: number }
   | { readonly view: 'unreadable'; readonly error: unknown }
@@ -90,13 +90,13 @@ export class Job {
     if (this.#calls.has(plan.tick) || this.closing.aborted) return Promise.resolve(undefined)
     const call = new TickCall(plan)
     this.#calls.set(plan.tick, call)
-    this.#wait(call)
+    this.#enqueueTick(call)
     this.advance()
     return call.result
   }
 
   /** Decides anew after any event, and enters or leaves the election accordingly. */
-  advance(record: RecordView = { view: 'remembered' }): void {
+  advance(record: RecordReading = { view: 'remembered' }): void {
     if (this.closing.aborted) return
     const facts = this.#facts(record.view, record.view === 'read' ? record.sentAtMs : undefined)
     const step = this.#decide(facts, record.view === 'unreadable' ? record.error : undefined)
@@ -159,7 +159,7 @@ export class Job {
     await this.deps.election.close()
   }
 
-  #facts(view: View, nowMs = this.deps.backend.env.clock.wallMs()): Facts {
+  #facts(view: Freshness, nowMs = this.deps.backend.env.clock.wallMs()): Facts {
     const { job, record, controls, settings, election } = this.deps
     const known = { record: record.newest, controls: controls.of(job), pending: this.#pending }
     return {
@@ -226,7 +226,6 @@ export class Job {
     this.#failure = undefined
   }
 
-  /** A new leader means that a run may have ended. A standby that can then leave spares all others another round of bids. */
   async #campaignOnce(): Promise<void> {
     const { backend, election, record, controls, job } = this.deps
     const { signal } = (this.#leave = new AbortController())
@@ -235,6 +234,8 @@ export class Job {
       onHandoverRequest: this.runner.handOver,
       // The next tick must not wait for a standby's poll.
       [HINTS]: { takesTurns: false },
+      // A new leader means that a run may have ended. If the record shows that nothing is left to do, this standby
+      // leaves the election, which spares the others another round of bids.
       [ON_RIVAL]: () =>
         void this.#poll(() => (controls.of(job).length > 0 ? this.read() : record.read(this.closing))),
     }
@@ -264,10 +265,12 @@ export class Job {
     // A read that was sent before the win does not show who has taken a trigger since.
     if (sharesRead && this.#nextRun()?.kind === 'trigger') await controls.refresh()
     const next = this.#nextRun()
-    if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claim(next.tick))) return
+    if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claimFromOldSchedule(next.tick)))
+      return
     // Without the lease, an open run may belong to a healthy successor.
     if (!leadership.isValid() || this.closing.aborted) return
-    // Without a timetable, only a caller or a lost record leads here. The call may be settled by now.
+    // A job of `run()` campaigns only for a call, or to restore a lost record. So unless the record is lost, there has
+    // been a call, even if it is settled by now.
     const isRequested =
       (!this.isCron && !stored.isLost) || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
     this.listing.ensure({ isRequested })
@@ -290,7 +293,7 @@ export class Job {
   }
 
   /** Waits until no `createSchedule` can begin `tick` any more. Resolves with false if the tick is given up first. */
-  async #claim(tick: number): Promise<boolean> {
+  async #claimFromOldSchedule(tick: number): Promise<boolean> {
     const { oldSchedule, record } = this.deps
     const signal = this.#calls.get(tick)?.signal ?? this.closing
     try {
@@ -316,7 +319,7 @@ export class Job {
       this.#running = undefined
       // node-cron runs its task at most once for each call of its coordinator.
       if (call !== undefined && (call.plan.source !== 'node-cron' || call.attempt === undefined))
-        this.#wait(call)
+        this.#enqueueTick(call)
       // The caller need not wait for the release.
       this.advance()
     }
@@ -339,7 +342,7 @@ export class Job {
     return record.remember(oldSchedule.mergeInto(record.newest))
   }
 
-  #wait({ plan: { tick, deadline } }: TickCall): void {
+  #enqueueTick({ plan: { tick, deadline } }: TickCall): void {
     const askedAtMs = this.deps.backend.env.clock.wallMs()
     this.#pending = withAsked(this.#pending, { tick, deadline, askedAtMs })
   }

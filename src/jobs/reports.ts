@@ -7,7 +7,7 @@ import { publish, type ChannelMessages } from '../observability/channels.ts'
 import type { JobRun, WorkFailure } from './attempt.ts'
 import type { MissReason, Report } from './facts.ts'
 import { jobCommand } from './names.ts'
-import { durationOf, isGuess, openKind, runIn } from './stored-job.ts'
+import { durationOf, isPresumedInterrupted, openKind, runIn } from './stored-job.ts'
 import type { JobOutcome, RunKind, StoredJob, StoredRun } from './stored-job.ts'
 
 const MISS_REASONS: Record<MissReason, string> = {
@@ -70,7 +70,9 @@ export class JobReports {
       return this.#log(`job '${job}' ${outcome} after ${formatDuration(durationMs ?? 0)} (${during})${retry}`)
     }
     const why = error === null ? '' : ` (${error})`
-    const unless = isGuess(run) ? ', unless that replica is alive and records another outcome' : ''
+    const unless = isPresumedInterrupted(run)
+      ? ', unless that replica is alive and records another outcome'
+      : ''
     const sequel = willRepeat ? 'can be repeated' : `will not run again${unless}`
     const message = `job '${job}' was interrupted on '${replica}' in attempt ${attempt}${why} and may be half done. This ${kind} ${sequel}`
     this.#env.report({

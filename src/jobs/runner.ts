@@ -61,7 +61,7 @@ export class Runner {
       this.stopCancelled()
       const ending = attempt.execute((failure) => this.#deps.reports.workFailed(failure))
       if (request.call !== undefined) request.call.attempt = attempt.result
-      await this.write(this.#end(request, started, await ending), leadership)
+      await this.write(this.#reportEnd(request, started, await ending), leadership)
     } finally {
       attempt.allowRelease()
       this.#attempt = undefined
@@ -132,12 +132,12 @@ export class Runner {
   }
 
   /** Failures are reported before they are written, so that a crash in between cannot hide them. */
-  #end(request: RunRequest, started: StoredJob, found: AttemptEnd): StoredJob {
+  #reportEnd(request: RunRequest, started: StoredJob, found: AttemptEnd): StoredJob {
     const { reports, settings } = this.#deps
     const { kind, call } = request
     const retryAt = found.ifRetried && retryTime(this.#host.facts(), request, runIn(started, kind))
     const end = retryAt === undefined ? found : { ...found, ...found.ifRetried, retryAt }
-    // If the write fails, or meets a standby's guess, the next decision delivers the outcome.
+    // If the write fails, or a standby has presumed an interruption, the next decision delivers the outcome.
     this.#host.updatePending((pending) => withUnwrittenEnd(pending, { kind, started, end }))
     const ended = withEnd(started, end, kind)
     const run = runIn(ended, kind)

@@ -150,7 +150,7 @@ export function hasBegun(tick: number, run: StoredRun): boolean {
 }
 
 /** Whether another replica has recorded the run as interrupted, because it found the run open. */
-export function isGuess({ outcome, endedAt }: StoredRun): boolean {
+export function isPresumedInterrupted({ outcome, endedAt }: StoredRun): boolean {
   return outcome === 'interrupted' && endedAt === null
 }
 
@@ -204,8 +204,8 @@ export function withEnd(record: StoredJob, end: RunEnd, kind: RunKind = 'tick'):
 }
 
 /**
- * Ends the run that was open in `started`, if `record` still shows it as open, or as a guess with no run after it. The
- * guess stays in `counts`, which never fall. Otherwise it returns `record` itself.
+ * Ends the run that was open in `started`, if `record` still shows it as open, or as presumed interrupted with no run
+ * after it. That interruption stays in `counts`, which never fall. Otherwise it returns `record` itself.
  */
 export function withLateEnd(record: StoredJob, started: StoredJob, end: RunEnd, kind: RunKind): StoredJob {
   const [run, own] = [runIn(record, kind), runIn(started, kind)]
@@ -214,25 +214,25 @@ export function withLateEnd(record: StoredJob, started: StoredJob, end: RunEnd, 
   if (run.token === own.token && run.outcome === 'running') return withEnd(record, late, kind)
   const isLatest = openKind(record) === undefined && runsEndedIn(record) === runsEndedIn(started) + 1
   if (!isLatest || end.endedAt === null) return record
-  const isGuessRow = (stored: HistoryRow): boolean => {
+  const isPresumedRow = (stored: HistoryRow): boolean => {
     const row = readRow(stored)
     return (
       row.tick === own.tick && row.attempt === own.attempt && row.kind === kind && row.durationMs === null
     )
   }
   const countsOf = (ended: StoredJob) => (end.outcome === 'interrupted' ? record : ended).counts
-  if (run.token === own.token && isGuess(run)) {
+  if (run.token === own.token && isPresumedInterrupted(run)) {
     const ended = withEnd(
-      { ...record, history: record.history?.filter((row) => !isGuessRow(row)) },
+      { ...record, history: record.history?.filter((row) => !isPresumedRow(row)) },
       late,
       kind,
     )
     return { ...ended, counts: countsOf(ended) }
   }
-  // After a missed tick, the guess is left only in the history.
-  if (run.outcome !== 'missed' || record.history?.some(isGuessRow) !== true) return record
+  // After a missed tick, the presumed interruption is left only in the history.
+  if (run.outcome !== 'missed' || record.history?.some(isPresumedRow) !== true) return record
   const ended = withEnd({ ...started, counts: record.counts }, late, kind)
-  const history = record.history.map((row) => (isGuessRow(row) ? ended.history![0]! : row))
+  const history = record.history.map((row) => (isPresumedRow(row) ? ended.history![0]! : row))
   return { ...record, history, counts: countsOf(ended), lastSuccessAt: ended.lastSuccessAt }
 }
 

@@ -3,7 +3,7 @@ import { writeMemo, type MemoBackend } from './memos.ts'
 import {
   emptyRecord,
   isAfter,
-  isGuess,
+  isPresumedInterrupted,
   parseRecord,
   runIn,
   type StoredJob,
@@ -106,5 +106,5 @@ function isNewerRun(a: StoredRun, b: StoredRun): boolean {
 
 /** A replica that restores an open run can only guess its end, and the true one has to replace that. */
 function progressOf(run: StoredRun): number {
-  return run.outcome === 'running' ? 0 : isGuess(run) ? 1 : 2
+  return run.outcome === 'running' ? 0 : isPresumedInterrupted(run) ? 1 : 2
 }

@@ -302,16 +302,19 @@ describe('sessions', () => {
     ['INVALID_OPTIONS', { exclusivity: 'neither' as never }],
     ['INVALID_OPTIONS', { priority: 0.5 }],
     ['LIMIT_EXCEEDED', { metadata: { a: 'x'.repeat(5000) } }],
-  ])('refuse requests beyond the capabilities with %s, before they reach the driver', async (code, wish) => {
-    const { backend, entered } = scene()
-    const { session } = await backend.share({ candidateId: 'a' }, {})
-    const ends: unknown[] = []
-    session.enter({ ...request('x'), ...wish }, { ...quiet, ended: (end) => void ends.push(end) })
-    expect(ends).toEqual([])
-    await Promise.resolve()
-    expect(ends).toMatchObject([{ reason: 'refused', cause: { code } }])
-    expect(entered).toHaveLength(0)
-  })
+  ])(
+    'refuse requests beyond the capabilities with %s, before they reach the driver',
+    async (code, received) => {
+      const { backend, entered } = scene()
+      const { session } = await backend.share({ candidateId: 'a' }, {})
+      const ends: unknown[] = []
+      session.enter({ ...request('x'), ...received }, { ...quiet, ended: (end) => void ends.push(end) })
+      expect(ends).toEqual([])
+      await Promise.resolve()
+      expect(ends).toMatchObject([{ reason: 'refused', cause: { code } }])
+      expect(entered).toHaveLength(0)
+    },
+  )
 })
 
 describe('close()', () => {

@@ -153,7 +153,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     this.#observer = new SharedResource<OpenObserver<G>>({
       open: (o) =>
         this.#onDriver(o, async (driver) => ({ observer: await driver.value.openObserver(o), driver })),
-      close: ({ observer, driver }) => inTurn(() => observer.close(), driver),
+      close: ({ observer, driver }) => closeThenRelease(() => observer.close(), driver),
       closeFailed: (error) => this.env.report({ during: 'close of the observer', error }),
     })
   }
@@ -176,7 +176,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     )
     const reference = await opening.catch((error: unknown) => {
       throw isMandateError(error, 'DUPLICATE_ID')
-        ? (this.#ownTwin(request.candidateId, leaseMs) ?? error)
+        ? (this.#twoLeasesError(request.candidateId, leaseMs) ?? error)
         : error
     })
     const forget = this.#callBeforeClose(o)
@@ -198,7 +198,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
    * Explains a DUPLICATE_ID that this backend has caused itself. One candidate with two leases has two sessions, and
    * the store mistakes the second for another process.
    */
-  #ownTwin(candidateId: string, leaseMs: number): MandateError | undefined {
+  #twoLeasesError(candidateId: string, leaseMs: number): MandateError | undefined {
     for (const [key, { idle }] of this.#sessions) {
       const [id, otherMs] = JSON.parse(key) as [string, number]
       if (id === candidateId && otherMs !== leaseMs && !idle) return twoLeases(id, leaseMs, otherMs)
@@ -277,7 +277,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
         }),
       close: ({ session, deadSessions, driver }, o) => {
         deadSessions?.close()
-        return inTurn(() => session.close(o), driver)
+        return closeThenRelease(() => session.close(o), driver)
       },
       closeFailed: (error) =>
         this.env.report({ during: 'close of a session', activity: 'close-session', error }),
@@ -352,7 +352,10 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
     if (this.#closing !== undefined) throw backendClosed()
     return this.#onDriver(o, async (driver) => {
       const notices = await driver.value.memo!.onRelease!(election, listener, o)
-      return { arrive: () => notices.arrive(), close: () => inTurn(async () => notices.close(), driver) }
+      return {
+        arrive: () => notices.arrive(),
+        close: () => closeThenRelease(async () => notices.close(), driver),
+      }
     })
   }
 
@@ -429,7 +432,10 @@ function handoverOf<G extends Guarantee>(driver: BackendDriver<G>): BackendDrive
   return driver.requestHandover ?? driver.ask
 }
 
-async function inTurn(close: () => Promise<void>, driver: { release(): Promise<void> }): Promise<void> {
+async function closeThenRelease(
+  close: () => Promise<void>,
+  driver: { release(): Promise<void> },
+): Promise<void> {
   try {
     await close()
   } finally {

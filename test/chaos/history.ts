@@ -4,7 +4,7 @@ import { timingPresets } from '../../src/lease/timing.ts'
 import type { HistoryEvent } from '../../simulator/history/history.ts'
 import { invariantsOf } from '../../simulator/invariants/index.ts'
 import type { LiveLeadership } from '../../simulator/invariants/invariant.ts'
-import { Judge, type Told, type Violation } from '../../simulator/history/judge.ts'
+import { Judge, type Reported, type Violation } from '../../simulator/history/judge.ts'
 import { lineOfEvent } from '../../simulator/sweep/event-line.ts'
 import type { Protocol } from '../../simulator/sweep/level.ts'
 import type { Line } from './candidate-process.ts'
@@ -18,7 +18,7 @@ interface Entry {
   readonly at: number
   readonly process: string
   readonly run: number
-  readonly report: Report | Told
+  readonly report: Report | Reported
 }
 
 /** One campaign, and the leadership that it won. */
@@ -78,7 +78,7 @@ export class RealHistory {
     return this.#judge.evaluations
   }
 
-  add(process: string, run: number, at: number, report: Report | Told): void {
+  add(process: string, run: number, at: number, report: Report | Reported): void {
     this.#entries.push({ at, process, run, report })
   }
 
@@ -177,7 +177,7 @@ export class RealHistory {
     if (token > (accepted.at(-1)?.token ?? 0n)) accepted.push({ at, token })
   }
 
-  #emit({ at, process, run }: Entry, reported: Told): void {
+  #emit({ at, process, run }: Entry, reported: Reported): void {
     this.#judge.tell(at, process, run, reported)
   }
 

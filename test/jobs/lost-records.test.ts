@@ -59,7 +59,7 @@ test.each([
   expect(ticks).toEqual([order[0] === 'stale' ? START - HOUR_MS : START, START])
 })
 
-test('a success replaces the guess of a replica that restored the run as still open', async () => {
+test('a success replaces the interruption that a replica presumed after it restored the open run', async () => {
   const world = testWorld()
   const [stale, current] = [world.start('stale'), world.start('current')]
   void current.jobs.run('digest', START, current.work(5000))

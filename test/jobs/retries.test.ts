@@ -141,7 +141,7 @@ describe('a run during an outage of the store', () => {
   const aborting = ({ signal }: JobRun, world: World) => pause(world.clock, DAY_MS, signal)
   const stopping = (run: JobRun, world: World) => aborting(run, world).catch(() => undefined)
 
-  test("is recorded as the success that it was, in place of a standby's guess", async () => {
+  test('is recorded as the success that it was, although a standby presumed an interruption', async () => {
     expect(await throughOutage(returning)).toMatchObject({
       outcomes: ['succeeded'],
       counts: { succeeded: 1, interrupted: 1 },

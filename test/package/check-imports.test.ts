@@ -88,7 +88,7 @@ describe('the import checker reports', () => {
   })
 
   it('a file in a folder that is not in the table', () => {
-    expect(check({ 'shared/thing.ts': '' })).toEqual([expect.stringContaining('belongs to no room')])
+    expect(check({ 'shared/thing.ts': '' })).toEqual([expect.stringContaining('belongs to no layer')])
   })
 
   it('an import without .ts, of a missing file, of a test and from outside of src', () => {

@@ -13,7 +13,7 @@ import type { ClassicEffect, ClassicInput } from '../../../src/embedded/protocol
 import type { Leadership } from '../../bare/candidate.ts'
 import { LoglessWorld, writtenIn, type Answered, type LoglessWords } from '../../bare/logless.ts'
 import { ProcessTask } from '../../bare/process-task.ts'
-import type { BareLog, Machine } from '../../bare/surroundings.ts'
+import type { BareLog, Machine } from '../../bare/environment.ts'
 import type { Seen } from '../../bare/world.ts'
 import type { CorePlan } from '../../core/core-plan.ts'
 import type { Trace } from '../../history/trace.ts'

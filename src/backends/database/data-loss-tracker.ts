@@ -57,7 +57,7 @@ export class DataLossTracker {
   #suspectedAtMs = -Infinity
   #awayAtMs = -Infinity
   /** The sign of data loss whose wait ends last, and the candidate whose lease determines that wait. */
-  #quiet: {
+  #longestWait: {
     readonly untilMs: number
     readonly reason: DataLossSign
     readonly candidateId?: string | undefined
@@ -76,7 +76,7 @@ export class DataLossTracker {
 
   /** Returns when a candidate with this lease may start working if it wins now, as a `clock.monotonicMs()` reading. */
   workFromMs(leaseMs: number): number {
-    return Math.max(this.#quiet.untilMs, this.#suspectedAtMs + leaseMs)
+    return Math.max(this.#longestWait.untilMs, this.#suspectedAtMs + leaseMs)
   }
 
   /**
@@ -89,7 +89,7 @@ export class DataLossTracker {
 
   /** Says why a candidate with this lease has to wait. */
   explain(leaseMs: number): string {
-    const { untilMs, reason, candidateId } = this.#quiet
+    const { untilMs, reason, candidateId } = this.#longestWait
     if (candidateId === undefined || untilMs <= this.#suspectedAtMs + leaseMs)
       return `${DATA_LOSS_SIGNS[this.#lastSign]}, so an earlier leader may still be at work`
     return `${DATA_LOSS_SIGNS[reason]}, so an earlier leader may still be at work, and the candidate '${candidateId}' has the longest lease`
@@ -180,7 +180,7 @@ export class DataLossTracker {
   /** Writes the data-loss marker if one is due. */
   async warnOthers(table: ElectionTable, call: Call): Promise<void> {
     if (!this.#isMarkerDue || this.#view === undefined) return
-    const { untilMs, candidateId } = this.#quiet
+    const { untilMs, candidateId } = this.#longestWait
     const marker: DataLossMarker = {
       serial: this.#serial + 1,
       identity: this.#view.identity,
@@ -206,7 +206,8 @@ export class DataLossTracker {
     this.version++
     if (atMs >= this.#suspectedAtMs) this.#lastSign = reason
     this.#suspectedAtMs = Math.max(this.#suspectedAtMs, atMs)
-    if (atMs + leaseMs > this.#quiet.untilMs) this.#quiet = { untilMs: atMs + leaseMs, reason, candidateId }
+    if (atMs + leaseMs > this.#longestWait.untilMs)
+      this.#longestWait = { untilMs: atMs + leaseMs, reason, candidateId }
   }
 
   /** The first marker is wrong if the store was emptied before it arrived. Its writer then had to join again. */

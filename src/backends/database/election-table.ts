@@ -88,7 +88,10 @@ export interface Bid extends RowVersion {
   readonly isBlocked?: boolean
 }
 
-/** Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. It never stays. Durable. */
+/**
+ * Moves the session's expiry to `forMs` from now, if it still is `fromUs` and has not passed. A successful renewal
+ * always changes the expiry, and is durable.
+ */
 export interface RenewalRequest {
   readonly fromUs: number
   readonly forMs: number

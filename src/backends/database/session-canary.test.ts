@@ -106,8 +106,8 @@ describe("a process's own row", () => {
   })
 
   it('has the verdicts and signs of data loss that the design note lists', () => {
-    const marker = readFileSync(new URL('README.md', import.meta.url), 'utf8')
-    const listed = [...marker.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
+    const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8')
+    const listed = [...readme.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
     const pairs = (rows: readonly (readonly unknown[])[]) => new Set(rows.map((row) => row.join(' ')))
     expect(pairs(listed.map((row) => row.slice(1)))).toEqual(pairs(TABLE.map((row) => row.slice(0, 2))))
   })

@@ -185,7 +185,7 @@ export class SessionCanary {
 export function examine(view: View, nowMs: number, expected: Expected): Finding {
   const { id, leaseMs, scope, written, unanswered } = expected
   const { own } = view
-  // The clock of a router ends no session.
+  // Behind routers, each answer may come from another clock, so its time cannot show that the session has expired.
   const nowUs = view.clockId === null ? -Infinity : view.nowUs
   const ageMs = nowMs - written.sentAtMs
   const isPresent = own?.id === id

@@ -63,8 +63,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly #unlisten: () => void
   /** The check of all elections that follows the sign of data loss with this `DataLossTracker.version`. */
   #check: { readonly version: number; readonly done: Promise<unknown> } | undefined
-  #proof: Promise<void> | undefined
-  #beat: Timer | undefined
+  #livenessLock: Promise<void> | undefined
+  #extraRenewalTimer: Timer | undefined
   #isOver = false
 
   constructor(context: DatabaseContext, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
@@ -92,7 +92,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
       if (campaign !== undefined) this.#askedToResign.add(campaign)
       return on.handoverRequested(request)
     })
-    // A new connection wakes all listeners, too. The server may have crashed before a release reached its disk.
+    // This listener is also called after a reconnect. The server may have crashed before a release reached its disk,
+    // so rows may still point to this session.
     this.#unlisten = notifier.listen(this.#mailbox.name, () => {
       this.leftBehind()
       if (this.holding.size > 0) this.#renew([], {}).catch(() => undefined)
@@ -109,7 +110,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const { atMs = -Infinity, forPollsMs = 0 } = this.#yields.get(claim.election) ?? {}
     const yieldMs = atMs + YIELD_MS - clock.monotonicMs()
     if (yieldMs > 0) await pause(clock, yieldMs, claim.signal)
-    if (claim.exclusivity === 'token') await settledOrAborted(this.#prove(), claim.signal)
+    if (claim.exclusivity === 'token') await settledOrAborted(this.#takeLivenessLock(), claim.signal)
     return campaign.acquire(atMs + YIELD_MS + forPollsMs)
   }
 
@@ -139,7 +140,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   async renew(o: Cancellable): Promise<number> {
-    // A bid renews the session, so the lease of a later win is covered even if nothing is sent now.
+    // A standby may report a renewal without sending one, because any bid that wins later also renews the session.
     if (this.holding.size > 0 || this.#canary.usedShare >= RENEW_ALONE) {
       const due = this.#nextToCheck()
       const renewing = this.#renew(
@@ -215,7 +216,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const names = [this.#mailbox.name, ...elections]
     const send = (call: Call): Promise<Snapshot> =>
       this.#canary.sync({ names, bids: [], forMs: this.#ttlMs }, call)
-    this.#beat?.cancel()
+    this.#extraRenewalTimer?.cancel()
     const sentAtMs = this.#context.env.clock.monotonicMs()
     const snapshot = await this.#context.sessionQueue
       .run(send, { signal, isRenewal: true })
@@ -232,10 +233,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #scheduleBeat(fromMs = this.#context.env.clock.monotonicMs()): void {
     const { env, notifier } = this.#context
     const { beatMs } = this.#canary
-    this.#beat?.cancel()
+    this.#extraRenewalTimer?.cancel()
     if (this.#isOver || (beatMs === Infinity && notifier.arrive)) return
     const delayMs = fromMs + Math.min(beatMs, POLL_MAX_MS) - env.clock.monotonicMs()
-    this.#beat = env.clock.setTimer(Math.max(0, delayMs), () => {
+    this.#extraRenewalTimer = env.clock.setTimer(Math.max(0, delayMs), () => {
       if (beatMs === Infinity && this.holding.size === 0) this.#scheduleBeat()
       else this.#renew([], {}).catch(() => undefined)
     })
@@ -265,12 +266,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     })
   }
 
-  #prove(): Promise<void> {
+  #takeLivenessLock(): Promise<void> {
     const { queue, table } = this.#context
-    this.#proof ??= queue
+    this.#livenessLock ??= queue
       .run(async (call) => table.prove?.(this.id, call))
-      .finally(() => (this.#proof = undefined))
-    return this.#proof
+      .finally(() => (this.#livenessLock = undefined))
+    return this.#livenessLock
   }
 
   #tidy(): void {
@@ -290,7 +291,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #stop(): void {
     this.#isOver = true
     this.#canary.close()
-    this.#beat?.cancel()
+    this.#extraRenewalTimer?.cancel()
     this.#unlisten()
     for (const campaign of this.#campaigns.values()) campaign.close()
   }

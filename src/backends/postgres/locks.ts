@@ -26,7 +26,7 @@ export const graceMsFor = (loginMs: number, roundTripMs: number): number =>
  * works even if the sender has died as well. Does nothing if the leader holds no lock. Answers with the notifications
  * that were sent, one per line.
  */
-export function succession(prefix: string, id: string, graceMs: number): string {
+export function awaitLeaderDeathSql(prefix: string, id: string, graceMs: number): string {
   const { election } = tablesOf(prefix)
   const channel = channelOf(prefix)
   return `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;

@@ -23,7 +23,7 @@ import type { ConnectionSource } from './clients.ts'
 import { POSTGRES } from './error-codes.ts'
 import { FrozenTransactions } from './frozen-transactions.ts'
 import { PostgresLink } from './link.ts'
-import { graceMsFor, LOCK, succession, UNLOCK } from './locks.ts'
+import { graceMsFor, LOCK, awaitLeaderDeathSql, UNLOCK } from './locks.ts'
 import { channelOf, remedyFor } from './schema.ts'
 import { PostgresSetup } from './setup.ts'
 import { statementsFor, type Statements } from './statements.ts'
@@ -69,7 +69,7 @@ export class PostgresTable implements ElectionTable {
       const sentAtMs = o.env.clock.monotonicMs()
       await query('SELECT 1')
       const graceMs = graceMsFor(loginMs, o.env.clock.monotonicMs() - sentAtMs)
-      const [row] = await query(succession(prefix, session, graceMs))
+      const [row] = await query(awaitLeaderDeathSql(prefix, session, graceMs))
       return (row?.['answer'] as string | null)?.match(/.+/g) ?? []
     }
     const { connectSecond: open, hasSessions, isBorrowed } = source
@@ -183,8 +183,8 @@ export class PostgresTable implements ElectionTable {
     const { fromUs = 0, forMs = 0, bids = [] } = renewal ?? {}
     const prepare = names.length <= PREPARED_ROWS_MAX && this.#link.current?.queryPrepared !== undefined
     const purpose = renewal === undefined ? 'read' : bids.length === 0 ? 'renew' : 'bid'
-    // A standby reads with an empty bid, which prepares the real one. A leader does not, because a table lock
-    // that blocks bids would then block its renewals, too.
+    // A standby reads by running the bid statement without bids, so that it is already prepared for the real bid. A
+    // leader does not, because a table lock that blocks bids would then block its renewals, too.
     const statement = prepare && isStandby ? 'bid' : purpose
     const values: unknown[] = [JSON.stringify(names), session?.candidateId ?? '']
     if (statement !== 'read') values.push(session?.id, fromUs, forMs)

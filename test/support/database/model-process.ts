@@ -16,7 +16,7 @@ export const modelCapabilities: BackendCapabilities = {
 }
 
 /** What happens to one request. */
-export interface Fate {
+export interface RequestFault {
   readonly requestMs?: number
   readonly replyMs?: number
   readonly losesReply?: boolean
@@ -44,7 +44,7 @@ export class ModelProcess {
   readonly backend: Backend
   readonly reports: BackgroundFailure[] = []
   readonly requests: (keyof ElectionTable)[] = []
-  fate: (operation: keyof ElectionTable) => Fate = () => ({})
+  fate: (operation: keyof ElectionTable) => RequestFault = () => ({})
   /** Called with each answer that arrives, and the true time at which the server gave it. */
   answered: (operation: keyof ElectionTable, answer: unknown, atMs: number) => void = () => undefined
   /** The node that this process uses in a cluster such as Galera, whose nodes share their data but not their identity. */
@@ -84,7 +84,7 @@ export class ModelProcess {
    * `sync`, and writing the data-loss marker is a `swap`. Resolves when that request is sent. Use `then` to act at that
    * very moment, because `within()` may let up to 5 ms more pass.
    */
-  next(operation: keyof ElectionTable, fate: Fate = {}, { skip = 0 } = {}): Promise<void> {
+  next(operation: keyof ElectionTable, fate: RequestFault = {}, { skip = 0 } = {}): Promise<void> {
     const usual = this.fate
     let seen = 0
     return new Promise((resolve) => {

@@ -6,7 +6,7 @@ import { manualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
 import { pauseAtMost } from '../../../src/waiting/pause.ts'
 import { Holes } from './holes.ts'
-import { ModelProcess, type Fate } from './model-process.ts'
+import { ModelProcess, type RequestFault } from './model-process.ts'
 import { ModelServer } from './model-server.ts'
 import { Vacancies } from './vacancies.ts'
 
@@ -203,7 +203,7 @@ class Simulation {
     }
   }
 
-  #fate(): Fate {
+  #fate(): RequestFault {
     const isLate = !this.#isHealed && this.#chance(0.002)
     const losesReply = isLate || (!this.#isHealed && this.#chance(0.005))
     return { requestMs: this.#upTo(isLate ? 2 * LEASE_MS : 8), replyMs: this.#upTo(8), losesReply }

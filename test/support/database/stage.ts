@@ -6,14 +6,14 @@ import { manualClock, type ManualClock } from '../../../src/testing/manual-clock
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
 import { Holes } from './holes.ts'
 import { Judge } from './judge.ts'
-import { ModelProcess, type Fate } from './model-process.ts'
+import { ModelProcess, type RequestFault } from './model-process.ts'
 import { ModelServer, type ServerKind } from './model-server.ts'
 import { LEASE_MS } from './scene.ts'
 
 /** A server without an identity is assumed to be unreachable for two beats during a failover. */
 const FAILOVER_MS = LEASE_MS / 5 + 10
 
-type Fates = (sender: ModelProcess, operation: keyof ElectionTable) => Fate
+type Fates = (sender: ModelProcess, operation: keyof ElectionTable) => RequestFault
 
 interface Actor {
   readonly process: ModelProcess

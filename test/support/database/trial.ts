@@ -1,5 +1,5 @@
 /** Plays a story with the real driver on the model server, with faults at chosen requests. A run depends on nothing else. */
-import type { Fate, ModelProcess } from './model-process.ts'
+import type { RequestFault, ModelProcess } from './model-process.ts'
 import type { ServerKind } from './model-server.ts'
 import { LEASE_MS } from './scene.ts'
 import { Stage } from './stage.ts'
@@ -19,7 +19,7 @@ const LAG_MS = 0.6 * LEASE_MS
 /** A request and its answer take 1 ms each, so these are the moments just after each has arrived. */
 const [APPLIED_MS, ANSWERED_MS] = [1.5, 2.5]
 
-type Inflict = (stage: Stage, sender: ModelProcess) => Fate | void
+type Inflict = (stage: Stage, sender: ModelProcess) => RequestFault | void
 
 const after =
   (delayMs: number, inflict: Inflict): Inflict =>
@@ -79,7 +79,7 @@ export async function play(plan: Plan): Promise<Trial> {
       for (const next of keysOf(FAULTS)) sequels.push({ ...plan, faults: [...plan.faults, [request, next]] })
     // In these stories it takes a second fault for a restore to undo a release and nothing else.
     if (fault === 'restore' && plan.faults.length > 1) judge.mayHideLostRelease()
-    const fate: Fate | void = fault && FAULTS[fault](stage, sender)
+    const fate: RequestFault | void = fault && FAULTS[fault](stage, sender)
     if (fate === undefined) return {}
     // A lease has room for one failed request, but not for two.
     if (troubled.has(sender)) judge.harmed(sender)

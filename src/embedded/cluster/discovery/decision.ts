@@ -24,7 +24,7 @@ export function decide(
   const lookedUp: View = new Map([...view].filter(([address]) => named.has(address)))
   const replicas = replicasIn(lookedUp)
   const mismatched = replicas.find(({ replica }) => isMismatched(self, replica))
-  if (mismatched !== undefined) return wait(strangeness(self, mismatched))
+  if (mismatched !== undefined) return wait(mismatchReason(self, mismatched))
   const blocker = busyIn(view, isForced) ?? (isForced ? undefined : silenceIn(lookedUp))
   if (blocker !== undefined) return wait(blocker)
   const blank = replicas.filter(({ replica }) => replica.plan === null).toSorted(byAge)
@@ -95,7 +95,7 @@ function isMismatched(self: AdvertisedReplica, { cluster, expect }: AdvertisedRe
   return cluster !== self.cluster || expect !== self.expect
 }
 
-function strangeness(self: AdvertisedReplica, { address, replica }: Located): string {
+function mismatchReason(self: AdvertisedReplica, { address, replica }: Located): string {
   const describe = ({ cluster, expect }: AdvertisedReplica): string =>
     `cluster=${cluster} and expect=${expect}`
   return `${replica.id} at ${address} has ${describe(replica)}, this replica has ${describe(self)}: start all with the same options. A cluster without a name is named after the exact value of \`discover\``

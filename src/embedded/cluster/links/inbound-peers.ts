@@ -124,13 +124,13 @@ export class InboundPeers<ToPeer> {
     const { from, lane } = hello
     const { self, membership, peers } = this.#options
     // A member that is not in the list of a blank peer advertises its address, which its certificate must name.
-    const unknownPeer = unknownPeerProblem(
+    const identityProblem = unknownPeerProblem(
       connection.identity,
       from,
       peers[from] || hello.membership?.address || '',
     )
-    if (unknownPeer !== undefined) {
-      const { kind, reason } = unknownPeer
+    if (identityProblem !== undefined) {
+      const { kind, reason } = identityProblem
       return { code: 'UNAUTHORIZED', kind, message: reason, details: { reason } }
     }
     this.#starts.asked(from, hello.seen)

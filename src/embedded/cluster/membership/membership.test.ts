@@ -16,7 +16,7 @@ class List {
   readonly peers = new Map<string, Membership>()
   readonly storages = new Map<string, string>()
   readonly connected = new Set<string>()
-  readonly startedOver: string[] = []
+  readonly reinitialized: string[] = []
   readonly reasons = new Set<string>()
   readonly #ids: readonly string[]
   readonly #random = seededRandom(1)
@@ -56,7 +56,7 @@ class List {
             peers.push(...Object.keys(others).filter((id) => !peers.includes(id)))
         },
         reinitialize: (reason) => {
-          this.startedOver.push(self)
+          this.reinitialized.push(self)
           this.reasons.add(reason)
         },
         leaderships: () => ({ highestToken: 5, longestLeaseMs: leaseMs }),
@@ -79,7 +79,7 @@ class List {
     for (const _ of [1, 2]) for (const from of ids) for (const to of ids) if (from !== to) this.dial(from, to)
   }
 
-  foundingsOf(...ids: readonly string[]): (string | undefined)[] {
+  generationsOf(...ids: readonly string[]): (string | undefined)[] {
     return ids.map((id) => this.peers.get(id)?.founding?.id)
   }
 
@@ -133,9 +133,9 @@ describe('Membership', () => {
       list.clock.advance(100 * aLease)
       list.meet(...first)
       for (const id of first) list.peers.get(id)?.blank.bootstrap()
-      expect(list.foundingsOf(...first)).toEqual(first.map(() => undefined))
+      expect(list.generationsOf(...first)).toEqual(first.map(() => undefined))
       list.meet(...first, 'd')
-      expect(list.foundingsOf(...first)).toEqual(first.map(() => 'f'))
+      expect(list.generationsOf(...first)).toEqual(first.map(() => 'f'))
     },
   )
 
@@ -143,10 +143,10 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c')
     for (const id of ['c', 'b', 'a']) list.start(id)
     list.meet('a', 'b', 'c')
-    expect(list.foundingsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
+    expect(list.generationsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
     list.clock.advance(aLease)
     list.meet('a', 'b', 'c')
-    const [first, ...others] = list.foundingsOf('a', 'b', 'c')
+    const [first, ...others] = list.generationsOf('a', 'b', 'c')
     expect(first).toBeTypeOf('string')
     expect(others).toEqual([first, first])
     expect(list.peers.get('b')?.founding?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
@@ -173,7 +173,7 @@ describe('Membership', () => {
       ?.met('c', { storageId: 'x', membership }, { known: undefined, isLive: false, letsIn: false })
     list.clock.advance(25 * 3_600_000)
     list.meet('a', 'b', 'c')
-    expect(new Set(list.foundingsOf('a', 'b', 'c')).size).toBe(1)
+    expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
     expect(list.peers.get('b')?.founding?.tokenFloor).toBe(highestStart + 1)
   })
 
@@ -182,7 +182,7 @@ describe('Membership', () => {
     for (const id of ['a', 'b']) list.start(id).blank.expectLease(60_000)
     list.clock.advance(aLease)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     expect(list.peers.get('a')?.blank.problem).toEqual({
       kind: 'blank-peer-awaits-lease',
       reason: expect.stringContaining('60 s'),
@@ -190,8 +190,8 @@ describe('Membership', () => {
     list.start('c')
     list.clock.advance(aLease)
     for (const _ of [1, 2]) list.meet('a', 'b', 'c')
-    expect(new Set(list.foundingsOf('a', 'b', 'c')).size).toBe(1)
-    expect(list.foundingsOf('a')).not.toEqual([undefined])
+    expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
+    expect(list.generationsOf('a')).not.toEqual([undefined])
   })
 
   it('waits for the lease of a client that led under the earlier cluster', () => {
@@ -212,14 +212,14 @@ describe('Membership', () => {
     list.meet('a', 'b')
     list.clock.advance(aLease - 2)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(2)
     list.meet('a', 'b')
     list.start('c')
     list.dial('c', 'a')
-    expect(list.foundingsOf('c')).toEqual([undefined])
+    expect(list.generationsOf('c')).toEqual([undefined])
     list.dial('c', 'b')
-    expect(new Set(list.foundingsOf('a', 'b', 'c')).size).toBe(1)
+    expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
   })
 
   it('a proposal waits for peers that have to wait for a longer lease', () => {
@@ -232,13 +232,13 @@ describe('Membership', () => {
       list.meet('a', 'b')
       list.clock.advance(1000)
     }
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     for (let seconds = 0; seconds < 4; seconds += 1) {
       list.meet('a', 'b')
       list.clock.advance(1000)
     }
-    const [first, second] = list.foundingsOf('a', 'b')
-    expect([first, list.startedOver]).toEqual([second, []])
+    const [first, second] = list.generationsOf('a', 'b')
+    expect([first, list.reinitialized]).toEqual([second, []])
     expect(first).toBeTypeOf('string')
   })
 
@@ -248,13 +248,13 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     const late = ['b', 'c'].map((id) => [id, list.shownBy(id)] as const)
     list.meet('b', 'c')
-    const [bootstrapped] = list.foundingsOf('b')
+    const [bootstrapped] = list.generationsOf('b')
     expect(bootstrapped).toBeTypeOf('string')
     for (const [id, advertised] of late)
       list.peers.get('a')?.met(id, advertised, { known: undefined, isLive: false, letsIn: false })
     expect(list.peers.get('a')?.advertised.proposal).not.toBeNull()
     list.meet('a', 'b', 'c')
-    expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([
+    expect([list.generationsOf('a', 'b', 'c'), list.reinitialized]).toEqual([
       [bootstrapped, bootstrapped, bootstrapped],
       [],
     ])
@@ -269,10 +269,10 @@ describe('Membership', () => {
     const [toC, other] = ['b', 'a'].map((id) => list.peers.get(id)?.advertised.proposal?.id)
     expect(new Set([toC, other, undefined]).size).toBe(3)
     list.dial('a', 'b')
-    expect(list.foundingsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
+    expect(list.generationsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
     list.dial('b', 'c')
     list.meet('a', 'b', 'c')
-    expect([list.foundingsOf('a', 'b', 'c'), list.startedOver]).toEqual([[toC, toC, toC], []])
+    expect([list.generationsOf('a', 'b', 'c'), list.reinitialized]).toEqual([[toC, toC, toC], []])
   })
 
   it('a member reinitializes if too few are left to admit a ready peer', () => {
@@ -281,14 +281,14 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     list.dial('b', 'a')
     list.dial('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, expect.any(String)])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, expect.any(String)])
     // The peer that proposed it is gone.
     list.start('c')
     for (let seconds = 0; seconds < 15; seconds += 1) {
       list.dial('c', 'b')
       list.clock.advance(1000)
     }
-    expect(new Set(list.startedOver)).toEqual(new Set(['b']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['b']))
   })
 
   it('lets an operator abandon missing peers only if there is no majority', () => {
@@ -298,7 +298,7 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     list.connected.add('b')
     list.peers.get('a')?.recover()
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     list.connected.clear()
     list.peers.get('a')?.recover()
     expect(list.reasons).toEqual(new Set(['an operator has abandoned b and c']))
@@ -312,7 +312,7 @@ describe('Membership', () => {
     list.connected.add('b')
     list.meet('a', 'b')
     a.recover()
-    expect(list.startedOver).toEqual(['a'])
+    expect(list.reinitialized).toEqual(['a'])
   })
 
   it('counts the voters, and not the list, before it gives up missing peers', () => {
@@ -322,7 +322,7 @@ describe('Membership', () => {
     list
       .start('a', { founding: generation }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) })
       .recover()
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
   })
 
   it('does not leave the cluster that a recovery has just bootstrapped, when the request is repeated', () => {
@@ -333,10 +333,10 @@ describe('Membership', () => {
     list.meet('a', 'b')
     expect(a?.founding).not.toBeNull()
     a?.recover()
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     list.clock.advance(5000)
     a?.recover()
-    expect(list.startedOver).toEqual(['a'])
+    expect(list.reinitialized).toEqual(['a'])
   })
 
   it('counts a peer again whose own directory is back after a start with an empty one', () => {
@@ -349,7 +349,7 @@ describe('Membership', () => {
     expect(a.letsReplace('b', list.shownBy('b'), how)).toBe(true)
     expect(a.met('b', { storageId: 'b 0', membership: a.advertised }, how)).toBeUndefined()
     expect(a.letsReplace('c', list.shownBy('c'), how)).toBe(true)
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
   })
 
   it.each([
@@ -385,11 +385,11 @@ describe('Membership', () => {
     list.start('c')
     expect(a.letsReplace('b', list.shownBy('b'), { known: undefined, isLive: false })).toBe(false)
     list.meet('a', 'b', 'c')
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1', b: 'b 1', c: 'c 1' } }
     list.start('b', { founding: later })
     list.dial('b', 'a')
-    expect(list.startedOver).toEqual(['a'])
+    expect(list.reinitialized).toEqual(['a'])
   })
 
   it('a peer without data says that it waits for a removed peer, and can be recovered once that has stopped', () => {
@@ -443,13 +443,13 @@ describe('Membership', () => {
     }
     list.connected.add('c')
     meetFor(60)
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     // The third one is gone for good.
     list.connected.clear()
     meetFor(10)
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     meetFor(1)
-    expect(new Set(list.startedOver)).toEqual(new Set(['a', 'b']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['a', 'b']))
   })
 
   it('a peer that voted and lost its data is not admitted, and the members reinitialize after a minute', () => {
@@ -459,13 +459,13 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     list.start('c')
     list.meet('a', 'b', 'c')
-    expect([list.foundingsOf('c'), list.startedOver]).toEqual([[undefined], []])
+    expect([list.generationsOf('c'), list.reinitialized]).toEqual([[undefined], []])
     expect(list.peers.get('c')?.problem.reason).toMatch(
       /waits until the others admit it or reinitialize with it$/,
     )
     list.clock.advance(60_000)
     list.meet('a', 'c')
-    expect(list.startedOver).toContain('a')
+    expect(list.reinitialized).toContain('a')
   })
 
   it('an engine that can replace members readmits a peer without data while a majority remains', () => {
@@ -506,7 +506,7 @@ describe('Membership', () => {
 
   it('a member without a majority reinitializes if a peer lost its data, even if the engine could replace it', () => {
     const clock = manualClock()
-    const startedOver: string[] = []
+    const reinitialized: string[] = []
     const unexpected = (): never => expect.unreachable()
     const member = new Membership(
       {
@@ -526,7 +526,7 @@ describe('Membership', () => {
         leaderships: unexpected,
         isConnected: () => false,
         replaces: () => true,
-        reinitialize: (reason) => startedOver.push(reason),
+        reinitialize: (reason) => reinitialized.push(reason),
       },
     )
     const advertised = {
@@ -540,7 +540,7 @@ describe('Membership', () => {
     }
     expect(member.letsReplace('c', advertised, how)).toBe(false)
     member.met('c', advertised, { ...how, letsIn: false })
-    expect(startedOver.length).toBeGreaterThan(0)
+    expect(reinitialized.length).toBeGreaterThan(0)
   })
 
   it('members reinitialize at once when most others lost their data, and those wait for a lease', () => {
@@ -550,15 +550,15 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     for (const id of ['b', 'c']) list.start(id)
     list.meet('a', 'b', 'c')
-    expect(new Set(list.startedOver)).toEqual(new Set(['a']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['a']))
     list.start('a', { left: { hasOtherMembers: false, highestToken: 2 ** 51, longestLeaseMs: 5000 } })
     list.meet('a', 'b', 'c')
     list.clock.advance(5005)
     list.meet('a', 'b', 'c')
-    expect(list.foundingsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
+    expect(list.generationsOf('a', 'b', 'c')).toEqual([undefined, undefined, undefined])
     list.clock.advance(1)
     list.meet('a', 'b', 'c')
-    expect(new Set(list.foundingsOf('a', 'b', 'c')).size).toBe(1)
+    expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
     expect(list.peers.get('a')?.founding).toMatchObject({ tokenFloor: 2 ** 51 + 1 })
   })
 
@@ -567,14 +567,14 @@ describe('Membership', () => {
     list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { founding: { id: 'second', tokenFloor: 1, members: {} } })
     list.meet('a', 'b', 'c')
-    expect(new Set(list.startedOver)).toEqual(new Set(['a']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['a']))
     expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can bootstrap it twice')])
   })
 
   it.each([
     ['founders', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }],
     ['added peers', { id: 'earlier', tokenFloor: 1, members: { a: 'a 0' } }],
-    ['a version without foundings', originalGeneration],
+    ['a version without generations', originalGeneration],
   ])(
     'old data directories of %s reinitialize after a later bootstrap, even if they are a majority',
     (_, earlier) => {
@@ -583,9 +583,9 @@ describe('Membership', () => {
       list.start('a', { founding: later, storageId: 'a 1' })
       for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
       for (const id of ['b', 'c']) list.dial(id, 'a')
-      expect(list.startedOver).toEqual([])
+      expect(list.reinitialized).toEqual([])
       for (const id of ['b', 'c']) list.dial('a', id)
-      expect(list.startedOver).toEqual(['b', 'c'])
+      expect(list.reinitialized).toEqual(['b', 'c'])
       expect([...list.reasons][0]).toContain(
         `peer 'b' has a directory from before the cluster was last bootstrapped`,
       )
@@ -597,7 +597,7 @@ describe('Membership', () => {
     [['b'], []],
   ])(
     'without a leader, and with the replaced data directories of %j back, these reinitialize: %j',
-    (outdated, startedOver) => {
+    (outdated, reinitialized) => {
       const list = new List('a', 'b', 'c')
       const generation = { id: 'first', tokenFloor: 1, members: {} }
       const a = list.start('a', { founding: generation }, { isOutdated: (peer) => outdated.includes(peer) })
@@ -607,10 +607,10 @@ describe('Membership', () => {
       }
       list.meet('a', 'b', 'c')
       a.leaderless()
-      expect(list.startedOver).toEqual([])
+      expect(list.reinitialized).toEqual([])
       list.clock.advance(10_000)
       a.leaderless()
-      expect(list.startedOver).toEqual(startedOver)
+      expect(list.reinitialized).toEqual(reinitialized)
     },
   )
 
@@ -621,7 +621,7 @@ describe('Membership', () => {
     const generation = { id: 'second', tokenFloor: 9, members: { a: 'a 0', c: 'c 0' } }
     list.start('c', { founding: generation, storageId: 'c 0' })
     list.meet('a', 'b', 'c')
-    expect(new Set(list.startedOver)).toEqual(new Set(['c']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['c']))
   })
 
   it('nobody bootstraps or reinitializes while a peer runs a version that predates generations', () => {
@@ -633,13 +633,13 @@ describe('Membership', () => {
       list.meet('a', 'b')
       list.clock.advance(1000)
     }
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     expect(list.peers.get('a')?.blank.problem.reason).toContain('version 0.1.0 can prevent that: upgrade it')
     // The old peer has admitted both, and so has another member.
     list.start('b', { founding: originalGeneration })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
     list.dial('a', 'b')
-    expect(list.foundingsOf('a')).toEqual([''])
+    expect(list.generationsOf('a')).toEqual([''])
   })
 
   it('a peer whose list is not the original one does not bootstrap, and joins a cluster as a new member', () => {
@@ -647,7 +647,7 @@ describe('Membership', () => {
     for (const id of ['a', 'b', 'd']) list.start(id, { firstPeers: [] })
     list.clock.advance(10 * aLease)
     list.meet('a', 'b', 'd')
-    expect(list.foundingsOf('a', 'b', 'd')).toEqual([undefined, undefined, undefined])
+    expect(list.generationsOf('a', 'b', 'd')).toEqual([undefined, undefined, undefined])
   })
 
   it('a majority of the original peers does not bootstrap while the cluster continues without them', () => {
@@ -664,10 +664,10 @@ describe('Membership', () => {
     for (const id of ['a', 'b']) seeMember(id)
     list.clock.advance(10 * aLease)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(60_000)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+    expect(list.generationsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
   it('a peer that left a cluster with a changed membership does not bootstrap for a minute', () => {
@@ -676,10 +676,10 @@ describe('Membership', () => {
     list.start('b')
     list.clock.advance(10 * aLease)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(60_000)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+    expect(list.generationsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
   it('a joining peer never decides that the cluster is lost, because its log names earlier members', () => {
@@ -691,10 +691,10 @@ describe('Membership', () => {
     list.meet('a', 'b', 'c')
     for (const id of ['b', 'c']) list.start(id)
     list.meet('a', 'b', 'c')
-    expect(list.startedOver).toEqual([])
+    expect(list.reinitialized).toEqual([])
     isJoining = false
     list.meet('a', 'b', 'c')
-    expect(new Set(list.startedOver)).toEqual(new Set(['a']))
+    expect(new Set(list.reinitialized)).toEqual(new Set(['a']))
   })
 
   it('a peer that a member refused does not bootstrap for a minute', () => {
@@ -702,7 +702,7 @@ describe('Membership', () => {
     for (const id of ['a', 'b']) list.start(id).blank.refused()
     list.clock.advance(10 * aLease)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
   })
 
   it('a peer that met another cluster does not bootstrap for a minute', () => {
@@ -712,10 +712,10 @@ describe('Membership', () => {
     for (const peer of list.peers.values()) peer.blank.metOtherCluster()
     expect(list.peers.get('a')?.problem.reason).toContain('met another cluster')
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(60_001)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+    expect(list.generationsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
   it.each([
@@ -728,10 +728,10 @@ describe('Membership', () => {
     for (const peer of list.peers.values()) peer.blank.metRival({ id: 'x', hasData })
     list.clock.advance(waitMs - 1)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([undefined, undefined])
+    expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     list.clock.advance(1)
     list.meet('a', 'b')
-    expect(list.foundingsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
+    expect(list.generationsOf('a', 'b')).toEqual([expect.any(String), expect.any(String)])
   })
 
   it('a rival does not hold up a peer that has met a member of its own cluster', () => {
@@ -750,6 +750,6 @@ describe('Membership', () => {
     for (const id of ['b', 'c']) list.start(id, { firstPeers: [] })
     expect(list.peers.get('b')?.problem.reason).toContain('bootstrap a new cluster')
     list.meet('a', 'b', 'c')
-    expect(list.foundingsOf('b', 'c')).toEqual(['f', 'f'])
+    expect(list.generationsOf('b', 'c')).toEqual(['f', 'f'])
   })
 })

@@ -51,7 +51,7 @@ export function startRuntime<ToPeer, FromHolder, ToHolder>(
   left: LeftCluster | null,
   events: RuntimeEvents<ToPeer, FromHolder, ToHolder>,
 ): PeerRuntime<ToPeer, FromHolder, ToHolder> {
-  const { self, clock, storage, founding: bootstraps, peers } = options
+  const { self, clock, storage, founding: bootstrap, peers } = options
   const { incarnation, records, storageId, blank } = recovered
   const { engine } = events
   // Restore the listed peers, because the old log may have dropped some that are members now.
@@ -65,10 +65,10 @@ export function startRuntime<ToPeer, FromHolder, ToHolder>(
   const record = records.find(({ type }) => type === 'founding')
   const written = record?.type === 'founding' ? record : originalGeneration
   const membership =
-    bootstraps &&
+    bootstrap &&
     new Membership(
       {
-        ...bootstraps,
+        ...bootstrap,
         self,
         address: peers[self],
         storageId,

@@ -6,12 +6,12 @@ import type { PeerOptions } from '../peer/peer-options.ts'
 /** Returns the reply that refuses a client's message, or undefined if the message is allowed. */
 export function clientRefusal(
   message: HolderMessage,
-  { founding: generation }: Pick<PeerOptions, 'founding'>,
+  { founding: bootstrap }: Pick<PeerOptions, 'founding'>,
   roster: { readonly leaseMaxMs: number } | undefined,
 ): GatewayMessage | undefined {
   if (message.type === 'open') {
     const { session, leaseMs } = message.request
-    const max = roster?.leaseMaxMs ?? longestClientLeaseMs({ leaseMs: generation?.leaseMs ?? 0 })
+    const max = roster?.leaseMaxMs ?? longestClientLeaseMs({ leaseMs: bootstrap?.leaseMs ?? 0 })
     if (leaseMs <= max) return undefined
     return { type: 'session-ended', session, error: clientLeaseRefusal(leaseMs, max) }
   }

@@ -34,15 +34,15 @@ function membersAt(named: Named, host = {}): LogMembers {
 it.each<[string, Named, boolean, boolean]>([
   ['a replaced disk', { voters: first, disks: { c: 'new' } }, false, false],
   ['a removed disk', { voters: ['a', 'b'] }, false, true],
-  ['a voter that was let in after the cluster started over', { voters: [...first, 'd'] }, true, true],
+  ['a voter that was let in after the cluster was reinitialized', { voters: [...first, 'd'] }, true, true],
   ['such a learner', { voters: first, learners: ['d'] }, true, true],
   ['a change that an operator wants', { voters: first, wanted: peers, list: first }, true, true],
-])('%s', (_, named, showsPeers, mayHaveOtherVoters) => {
+])('%s', (_, named, advertisesPeers, mayHaveOtherVoters) => {
   const followed: unknown[] = []
   const members = membersAt(named, { followPeers: (now: unknown) => followed.push(now) })
   // Clients are notified of the peers only in the cases that advertise them.
-  expect(followed).toEqual(showsPeers ? [peers] : [])
-  expect(members.movedPeers()).toEqual(showsPeers ? peers : undefined)
+  expect(followed).toEqual(advertisesPeers ? [peers] : [])
+  expect(members.movedPeers()).toEqual(advertisesPeers ? peers : undefined)
   expect(members.mayHaveOtherVoters()).toBe(mayHaveOtherVoters)
 })
 

@@ -363,7 +363,7 @@ describe('tcpTransport start', () => {
 })
 
 describe('tcpTransport against connections that are not from peers', () => {
-  const stranger = async (address: string): Promise<Socket> => {
+  const rawConnection = async (address: string): Promise<Socket> => {
     const socket = connect(portOf(address), '127.0.0.1')
     socket.on('error', () => {})
     cleanUps.push(() => void socket.destroy())
@@ -384,7 +384,7 @@ describe('tcpTransport against connections that are not from peers', () => {
     ],
   ])('closes the connection on %s, counts it, and keeps serving', async (_what, bytes) => {
     const { peers, a, b } = await startPair()
-    const socket = await stranger(peers.a)
+    const socket = await rawConnection(peers.a)
     const closed = once(socket, 'close')
     socket.resume()
     socket.write(bytes)
@@ -398,7 +398,7 @@ describe('tcpTransport against connections that are not from peers', () => {
   it('reports a flood of garbage once', async () => {
     const peers = await peerTable('a')
     const a = await startPeer(peers, 'a')
-    for (let i = 0; i < 20; i += 1) (await stranger(peers.a)).write('garbage that is long enough')
+    for (let i = 0; i < 20; i += 1) (await rawConnection(peers.a)).write('garbage that is long enough')
     await until(() => a.counts.garbage === 20, '20 counts')
     expect(a.reports).toHaveLength(1)
   })
@@ -406,7 +406,7 @@ describe('tcpTransport against connections that are not from peers', () => {
   it('closes connections that send no hello, and accepts peers meanwhile', async () => {
     const peers = await peerTable('a', 'b')
     const a = await startPeer(peers, 'a')
-    const idlers = await Promise.all(Array.from({ length: 300 }, () => stranger(peers.a)))
+    const idlers = await Promise.all(Array.from({ length: 300 }, () => rawConnection(peers.a)))
     let closed = 0
     for (const idler of idlers) idler.on('close', () => (closed += 1)).resume()
     const b = await startPeer(peers, 'b')

@@ -73,7 +73,7 @@ export type BareLog = (actor: string, what: string, record?: object) => void
 export type OwnAction = Extract<CoreAction, { type: 'raft-transfer' | 'change-voters' | 'read' }>
 
 /** The world for its parts. */
-export interface Surroundings<W extends Words> {
+export interface BareEnv<W extends Words> {
   readonly name: string
   readonly plan: CorePlan
   readonly scheduler: Scheduler
