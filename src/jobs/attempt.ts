@@ -24,7 +24,7 @@ export type JobWork<T = unknown> = (run: JobRun) => T | PromiseLike<T>
 interface AttemptPlan extends RunId {
   readonly work: JobWork
   /** The work does not say whether it has failed, and cannot be called again. */
-  readonly isOpaque: boolean
+  readonly isRunByNodeCron: boolean
 }
 
 /** The ways to lose a lease without anybody asking for it, as in a failover of the store. */
@@ -154,7 +154,7 @@ export class Attempt {
     const verdict = settled === undefined && isStuck ? this.#abandonment() : this.#stopError
     if (verdict !== undefined) {
       const failed = { outcome: 'failed', failure: { error: verdict } } as const
-      const mayRetry = settled !== undefined && !this.#reasons.has('cancelled') && !this.plan.isOpaque
+      const mayRetry = settled !== undefined && !this.#reasons.has('cancelled') && !this.plan.isRunByNodeCron
       return { ...failed, endedAt, error: verdict.message, ifRetried: mayRetry ? failed : undefined }
     }
     const error = failure && storedError(failure.error)
@@ -164,7 +164,7 @@ export class Attempt {
       const ifRetried = this.#failureAfterLoss(settled)
       return { outcome: 'interrupted', endedAt, error: why, failure, isHandover: this.#isHandover, ifRetried }
     }
-    if (this.plan.isOpaque) return { outcome: 'ended', endedAt }
+    if (this.plan.isRunByNodeCron) return { outcome: 'ended', endedAt }
     if (failure === undefined) return { outcome: 'succeeded', endedAt }
     return { outcome: 'failed', endedAt, error, failure, ifRetried: { outcome: 'failed', failure } }
   }

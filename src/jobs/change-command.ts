@@ -24,7 +24,7 @@ export async function changeCommand(
     const attempt = await election.tryCampaign({ signal })
     if (!attempt.won) return attempt.leader.id
     const record = new StoredRecord(backend, name, name)
-    const found = await record.open(signal)
+    const found = await record.readForUpdate(signal)
     const closed =
       found.outcome === 'running' ? withEnd(found, { outcome: 'interrupted', endedAt: null }) : found
     await record.write(change(closed), (attempt.leadership as HeldLeadership).token, signal)

@@ -53,7 +53,7 @@ export class CronTicks {
     const { backend, reports, controls, job } = this.#job.deps
     const record = await this.#job.readWithRetry()
     if (record === undefined) return
-    reports.seen(record)
+    reports.publishLastSuccess(record)
     this.#job.listing.registered()
     const current = withoutForgottenTicks(record, controls.of(job), this.#timetable)
     // If ticks are dropped, the tombstone stays for replicas that have read the record before the new next tick is
@@ -73,10 +73,10 @@ export class CronTicks {
     const { clock } = backend.env
     if (yields) await pauseAtMost(clock, HEAD_START_MS, this.#job.closing)
     const leftMs = Math.min(tick + settings.catchUpMs, this.#timetable.next(tick)) - clock.wallMs()
-    const place = await waves.enter(leftMs * WAVE_SHARE, { canWait: yields })
+    const place = await waves.enter(leftMs * WAVE_SHARE, { isLowPriority: yields })
     const record = yields || place.hasWaited ? await this.#peek() : undefined
     if (record !== undefined && hasBegun(tick, record)) {
-      place.pass()
+      place.release()
       void this.#standBySoon(tick, record)
     } else {
       this.#ask(tick)
@@ -127,7 +127,7 @@ export class CronTicks {
   async #peek(): Promise<StoredJob | undefined> {
     const { deps, closing } = this.#job
     const record = closing.aborted ? undefined : await deps.record.read(closing).catch(() => undefined)
-    if (record !== undefined) deps.reports.seen(record)
+    if (record !== undefined) deps.reports.publishLastSuccess(record)
     return record
   }
 }

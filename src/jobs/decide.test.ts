@@ -43,7 +43,7 @@ interface Given
   extends Partial<Omit<Facts, 'pending' | 'settings'>>, Partial<Pending>, Partial<JobSettings> {}
 
 function factsOf(given: Given): Facts {
-  const { record = emptyRecord('report'), controls = [], view = 'held', nowMs = 110_000 } = given
+  const { record = emptyRecord('report'), controls = [], freshness = 'held', nowMs = 110_000 } = given
   const { asked: ticks = [], givenUp = [], skipped = [], falseStarts = [], ends = [] } = given
   return {
     record: timetable.withNextTick(record),
@@ -55,10 +55,10 @@ function factsOf(given: Given): Facts {
       skipped,
       falseStarts,
       ends,
-      guess: given.guess,
-      removed: given.removed ?? [],
+      presumedInterruption: given.presumedInterruption,
+      attemptedTriggerRemovals: given.attemptedTriggerRemovals ?? [],
     },
-    view,
+    freshness,
     nowMs,
     settings: { ...defaultSettings(10_000), repeats: given.repeats ?? false, retries: given.retries ?? 0 },
     timetable: 'timetable' in given ? given.timetable : timetable,
@@ -84,7 +84,7 @@ function summary(given: Given): string {
     ...reports.map((report) => `report ${report.is === 'missed' ? report.reason : report.run.outcome}`),
     ...changes,
     step.is === 'write' ? step.begin && `begin ${step.begin.kind} ${step.begin.tick / 1000}` : step.is,
-    pollAtMs !== Infinity && `look at ${pollAtMs / 1000}`,
+    pollAtMs !== Infinity && `poll at ${pollAtMs / 1000}`,
   ]
     .filter(Boolean)
     .join(', ')
@@ -97,8 +97,8 @@ function table(rows: Record<string, readonly [Given, string]>): void {
 describe('a tick', () => {
   const later = withStart(emptyRecord('report'), { tick: 200_000, replica: 'b', token: '1', startedAt: 1 })
   table({
-    'needs the election': [{ asked: asked(), view: 'remembered' }, 'campaign, look at 115'],
-    'begins under the election': [{ asked: asked() }, 'begin tick 100, look at 115'],
+    'needs the election': [{ asked: asked(), freshness: 'remembered' }, 'campaign, poll at 115'],
+    'begins under the election': [{ asked: asked() }, 'begin tick 100, poll at 115'],
     'does not begin again': [{ asked: asked(), record: ended('tick', 'b', SUCCESS) }, ''],
     'does not begin after a later one': [
       { asked: asked(), record: withEnd(later, SUCCESS) },
@@ -106,7 +106,7 @@ describe('a tick', () => {
     ],
     'is missed after its deadline': [{ asked: asked(TICK, 105_000) }, 'report late, record tick missed'],
     'is not called missed while the record cannot be read': [
-      { asked: asked(TICK, 105_000), view: 'unreadable' },
+      { asked: asked(TICK, 105_000), freshness: 'unreadable' },
       'campaign',
     ],
     'that was given up is missed once the record shows that nobody ran it': [
@@ -114,29 +114,33 @@ describe('a tick', () => {
       'report unreachable, record tick missed',
     ],
     'that was given up is forgotten if another replica ran it': [
-      { givenUp: [{ tick: TICK, reason: 'unreachable' }], record: ended('tick', 'b', SUCCESS), view: 'read' },
+      {
+        givenUp: [{ tick: TICK, reason: 'unreachable' }],
+        record: ended('tick', 'b', SUCCESS),
+        freshness: 'read',
+      },
       'rest',
     ],
     'is not called missed after one read, because its start may be on its way': [
-      { asked: asked(TICK, 105_000), view: 'read' },
-      'campaign, look at 120',
+      { asked: asked(TICK, 105_000), freshness: 'read' },
+      'campaign, poll at 120',
     ],
     'is missed without the election if a later read shows no start either': [
-      { givenUp: [{ tick: TICK, reason: 'late', verdictAtMs: 110_000 }], view: 'read' },
+      { givenUp: [{ tick: TICK, reason: 'late', verdictAtMs: 110_000 }], freshness: 'read' },
       'report late, campaign',
     ],
     'gives way to a later one, and is looked up at once': [
-      { asked: [...asked(), ...asked(200_000)], nowMs: 200_000, view: 'remembered' },
-      'campaign, look at 200',
+      { asked: [...asked(), ...asked(200_000)], nowMs: 200_000, freshness: 'remembered' },
+      'campaign, poll at 200',
     ],
     'for which nobody asked is reported before the next one begins': [
       { asked: asked(200_000), nowMs: 200_000 },
-      'report absent, record tick missed, begin tick 200, look at 201',
+      'report absent, record tick missed, begin tick 200, poll at 201',
     ],
     'is skipped during a pause': [{ asked: asked(), controls: [pause] }, 'record tick paused'],
     'is not given up for a pause that may have ended': [
-      { asked: asked(), controls: [pause], view: 'remembered' },
-      'campaign, look at 115',
+      { asked: asked(), controls: [pause], freshness: 'remembered' },
+      'campaign, poll at 115',
     ],
   })
 })
@@ -144,8 +148,11 @@ describe('a tick', () => {
 describe("another replica's run", () => {
   const record = started('tick', 'b')
   table({
-    'gets a standby': [{ record, asked: asked(), view: 'read' }, 'campaign'],
-    'lets the standby leave when it has ended': [{ record: withEnd(record, SUCCESS), view: 'read' }, 'rest'],
+    'gets a standby': [{ record, asked: asked(), freshness: 'read' }, 'campaign'],
+    'lets the standby leave when it has ended': [
+      { record: withEnd(record, SUCCESS), freshness: 'read' },
+      'rest',
+    ],
     'was interrupted if it is open under our election': [
       { record },
       'report interrupted, record tick interrupted',
@@ -166,16 +173,16 @@ describe("another replica's run", () => {
       { record: withoutFurtherAttempts(withEnd(record, PRESUMED), 'tick'), repeats: true },
       '',
     ],
-    'is looked at again if its replica may still deliver a retry': [
-      { record: withEnd(record, PRESUMED), retries: 1, view: 'read' },
-      'rest, look at 111',
+    'is polled again if its replica may still deliver a retry': [
+      { record: withEnd(record, PRESUMED), retries: 1, freshness: 'read' },
+      'rest, poll at 111',
     ],
     'is no longer polled an hour after that': [
       {
         record: withEnd(record, PRESUMED),
         retries: 1,
-        view: 'read',
-        guess: { token: record.token, seenAtMs: -3_600_000 },
+        freshness: 'read',
+        presumedInterruption: { token: record.token, seenAtMs: -3_600_000 },
       },
       'rest',
     ],
@@ -185,17 +192,17 @@ describe("another replica's run", () => {
 describe('a retry', () => {
   table({
     'waits outside the election': [
-      { record: ended('tick', 'b', failure(120_000)), view: 'read' },
-      'rest, look at 120',
+      { record: ended('tick', 'b', failure(120_000)), freshness: 'read' },
+      'rest, poll at 120',
     ],
     'begins when it is due': [{ record: ended('tick', 'b', failure(110_000)) }, 'begin tick 100'],
     'gives the other replicas a head start': [
       { record: ended('tick', 'me', failure(110_000)) },
-      'look at 111',
+      'poll at 111',
     ],
     'does not lose its time to that head start': [
       { record: ended('tick', 'me', failure(199_500)) },
-      'look at 199.75',
+      'poll at 199.75',
     ],
     'of run() needs a caller': [{ record: ended('tick', 'b', failure(110_000)), timetable: undefined }, ''],
     'is withdrawn by a pause': [
@@ -212,11 +219,11 @@ describe('a trigger', () => {
     'does not begin once it is taken, even if 0.3.0 has erased its run': [{ controls: [trigger(true)] }, ''],
     'goes first after a tick': [
       { asked: asked(), controls: [trigger(false)] },
-      'begin trigger 90, look at 115',
+      'begin trigger 90, poll at 115',
     ],
     'lets a tick go first after another trigger': [
       { asked: asked(), record: ended('trigger', 'b', SUCCESS), controls: [trigger(false, 91_000)] },
-      'begin tick 100, look at 115',
+      'begin tick 100, poll at 115',
     ],
     'ends the retries of the one before': [
       { record: retrying, controls: [trigger(true), trigger(false, 91_000)] },
@@ -235,15 +242,15 @@ describe('a trigger', () => {
       'begin trigger 90',
     ],
     'that is finished gets its request removed': [
-      { record: ended('trigger', 'b', PRESUMED), controls: [trigger(true)], view: 'read' },
+      { record: ended('trigger', 'b', PRESUMED), controls: [trigger(true)], freshness: 'read' },
       'campaign',
     ],
     'that is finished keeps no replica campaigning if that removal fails': [
       {
         record: ended('trigger', 'b', PRESUMED),
         controls: [trigger(true)],
-        view: 'read',
-        removed: [TRIGGER],
+        freshness: 'read',
+        attemptedTriggerRemovals: [TRIGGER],
       },
       'rest',
     ],
@@ -254,14 +261,14 @@ describe('a trigger', () => {
 describe('a false start', () => {
   const own = { record: started('tick', 'me'), falseStarts: falseStart('tick') }
   table({
-    'begins without a report': [{ ...own, asked: asked() }, 'begin tick 100, look at 115'],
+    'begins without a report': [{ ...own, asked: asked() }, 'begin tick 100, poll at 115'],
     'begins although a standby has called it interrupted': [
       { ...own, record: withEnd(own.record, PRESUMED), asked: asked() },
-      'begin tick 100, look at 115',
+      'begin tick 100, poll at 115',
     ],
     'goes before a trigger, so that two runs are never open': [
       { ...own, asked: asked(), controls: [trigger(false)] },
-      'begin tick 100, look at 115',
+      'begin tick 100, poll at 115',
     ],
     'is closed as soon as its tick is too late': [
       { ...own, asked: asked(TICK, 105_000), timetable: undefined },
@@ -278,7 +285,10 @@ describe('an outcome that could not be written', () => {
   const presumed = ended('tick', 'me', PRESUMED)
   const ends = unwritten('tick', failure(105_000))
   table({
-    'needs the election': [{ record: presumed, ends: unwritten('tick', SUCCESS), view: 'read' }, 'campaign'],
+    'needs the election': [
+      { record: presumed, ends: unwritten('tick', SUCCESS), freshness: 'read' },
+      'campaign',
+    ],
     'closes its run': [
       { record: started('tick', 'me'), ends: unwritten('tick', SUCCESS) },
       'record tick succeeded',

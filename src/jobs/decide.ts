@@ -43,16 +43,16 @@ export function decide(facts: Facts): Decision {
   const asLeader = enterSkipped(RUN_KINDS.reduce(closeRun, known))
   const record = facts.timetable?.withNextTick(asLeader.record) ?? asLeader.record
   const begin = dueRun(asLeader)
-  const { reports, pending, record: knownRecord } = facts.view === 'held' ? asLeader : known
+  const { reports, pending, record: knownRecord } = facts.freshness === 'held' ? asLeader : known
   const decision = { reports, knownRecord, pending, pollAtMs: nextPollAtMs(known) }
-  if (facts.view === 'held') return { ...decision, step: { is: 'write', record, begin } }
+  if (facts.freshness === 'held') return { ...decision, step: { is: 'write', record, begin } }
   // A replica needs the election exactly if it would do something with it.
   const hasWork =
     begin !== undefined ||
     record !== facts.record ||
     facts.isRecordLost ||
     pending.givenUp.length > 0 ||
-    finishedTriggers(asLeader).some((id) => pending.removed?.includes(id) !== true)
+    finishedTriggers(asLeader).some((id) => pending.attemptedTriggerRemovals?.includes(id) !== true)
   return { ...decision, step: { is: hasWork ? 'campaign' : 'rest' } }
 }
 
@@ -77,8 +77,11 @@ function trackPresumedInterruption(draft: Draft): Draft {
   const run = runIn(record, record.latest ?? 'tick')
   const mayBeRetried =
     timetable !== undefined && settings.retries > 0 && isPresumedInterrupted(run) && run.isFinal !== true
-  const seen = pending.guess?.token === run.token ? pending.guess : { token: run.token, seenAtMs: nowMs }
-  return { ...draft, pending: { ...pending, guess: mayBeRetried ? seen : undefined } }
+  const seen =
+    pending.presumedInterruption?.token === run.token
+      ? pending.presumedInterruption
+      : { token: run.token, seenAtMs: nowMs }
+  return { ...draft, pending: { ...pending, presumedInterruption: mayBeRetried ? seen : undefined } }
 }
 
 /** Keeps at most one of the ticks that this replica has asked for, and accounts for the others. */
@@ -90,15 +93,15 @@ function reviewTicks(before: Draft): Draft {
 
 function reviewTick(draft: Draft, asked: AskedTick): Draft {
   const { tick } = asked
-  const { view, pending, settings } = draft
+  const { freshness, pending, settings } = draft
   const state = runState(draft, { kind: 'tick', tick })
   const isSpent = state === 'over' || (state === 'running' && !settings.repeats && settings.retries === 0)
   if (isSpent) return skip(draft, tick, 'superseded')
   if (pending.asked.length > 0) return giveUp(draft, { tick, reason: 'superseded' })
   // An old copy of the controls may not show that a pause has ended.
-  const isCurrent = view === 'held' || view === 'read'
+  const isCurrent = freshness === 'held' || freshness === 'read'
   if (isCurrent && state === 'new' && isPaused(draft, tick)) return skip(draft, tick, 'superseded')
-  if (view !== 'remembered' && isLate(draft, asked)) return giveUp(draft, { tick, reason: 'late' })
+  if (freshness !== 'remembered' && isLate(draft, asked)) return giveUp(draft, { tick, reason: 'late' })
   return { ...draft, pending: { ...pending, asked: [asked] } }
 }
 
@@ -146,7 +149,7 @@ function nextPollAtMs(facts: Facts): number {
   // The winner keeps the election for its whole run, so the others learn of the start from the record.
   for (const { askedAtMs, deadline } of pending.asked) times.push(deadline, backOff(askedAtMs, nowMs))
   times.push(...pending.givenUp.flatMap(({ verdictAtMs }) => verdictAtMs ?? []))
-  const { seenAtMs = -Infinity } = pending.guess ?? {}
+  const { seenAtMs = -Infinity } = pending.presumedInterruption ?? {}
   if (nowMs - seenAtMs < LATE_OUTCOME_MS) times.push(backOff(seenAtMs, nowMs))
   return Math.min(...times.filter((atMs) => atMs > nowMs))
 }

@@ -11,7 +11,7 @@ export interface Facts {
   readonly isRecordLost: boolean
   readonly controls: JobControls
   readonly pending: Pending
-  readonly view: Freshness
+  readonly freshness: Freshness
   /** After a read, this is the time at which it was sent. */
   readonly nowMs: number
   readonly settings: JobSettings
@@ -43,9 +43,9 @@ export interface Pending {
   readonly falseStarts: readonly (RunId & { readonly token: string })[]
   readonly ends: readonly UnwrittenEnd[]
   /** When it first saw that the latest run, which has this token, was presumed to be interrupted. */
-  readonly guess?: { readonly token: string | null; readonly seenAtMs: number } | undefined
+  readonly presumedInterruption?: { readonly token: string | null; readonly seenAtMs: number } | undefined
   /** The finished triggers that it has set out to remove from the controls. It tries only once without another reason. */
-  readonly removed?: readonly number[]
+  readonly attemptedTriggerRemovals?: readonly number[]
 }
 
 export interface RunId {

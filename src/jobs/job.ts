@@ -25,9 +25,9 @@ import { SLEEP_MAX_MS, type Timetable } from './timetable.ts'
 
 /** What a decision rests on: the record as this replica remembers it, or the result of a read. */
 type RecordReading =
-  | { readonly view: 'remembered' }
-  | { readonly view: 'read'; readonly sentAtMs: number }
-  | { readonly view: 'unreadable'; readonly error: unknown }
+  | { readonly freshness: 'remembered' }
+  | { readonly freshness: 'read'; readonly sentAtMs: number }
+  | { readonly freshness: 'unreadable'; readonly error: unknown }
 
 export class Job {
   readonly deps: JobDeps
@@ -96,12 +96,12 @@ export class Job {
   }
 
   /** Decides anew after any event, and enters or leaves the election accordingly. */
-  advance(record: RecordReading = { view: 'remembered' }): void {
+  advance(record: RecordReading = { freshness: 'remembered' }): void {
     if (this.closing.aborted) return
-    const facts = this.#facts(record.view, record.view === 'read' ? record.sentAtMs : undefined)
-    const step = this.#decide(facts, record.view === 'unreadable' ? record.error : undefined)
+    const facts = this.#facts(record.freshness, record.freshness === 'read' ? record.sentAtMs : undefined)
+    const step = this.#decide(facts, record.freshness === 'unreadable' ? record.error : undefined)
     if (step.is === 'campaign') this.#campaigning ??= this.#campaign()
-    else if (record.view === 'read') this.#leave?.abort('nothing is left to do')
+    else if (record.freshness === 'read') this.#leave?.abort('nothing is left to do')
   }
 
   controlsChanged(): void {
@@ -133,11 +133,11 @@ export class Job {
 
   /** Writes the record back if the store has lost it, before a new replica can take the job for a new one. */
   readonly restoreRecord = coalesced(async () => {
-    const place = await this.deps.waves.enter(Infinity, { canWait: true })
+    const place = await this.deps.waves.enter(Infinity, { isLowPriority: true })
     await this.readWithRetry()
     this.advance()
     if (this.deps.record.isLost) place.holdWhile(() => this.isBidding)
-    else place.pass()
+    else place.release()
   })
 
   storeFailed(error: unknown): void {
@@ -165,7 +165,7 @@ export class Job {
     return {
       ...known,
       isRecordLost: record.isLost,
-      view,
+      freshness: view,
       nowMs,
       settings,
       timetable: this.#cron?.timetable,
@@ -200,13 +200,13 @@ export class Job {
     const sentAtMs = backend.env.clock.wallMs()
     if (this.closing.aborted) return
     try {
-      reports.seen(await read())
+      reports.publishLastSuccess(await read())
     } catch (error) {
       this.storeFailed(error)
-      return this.advance({ view: 'unreadable', error })
+      return this.advance({ freshness: 'unreadable', error })
     }
     controls.adviseIfDenied()
-    this.advance({ view: 'read', sentAtMs })
+    this.advance({ freshness: 'read', sentAtMs })
   }
 
   async #campaign(): Promise<void> {
@@ -261,7 +261,7 @@ export class Job {
   async #hold(leadership: HeldLeadership): Promise<void> {
     const { record: stored, controls } = this.deps
     const sharesRead = controls.isBeingRead
-    await this.#withSharedMemos(stored.open(this.closing))
+    await this.#withSharedMemos(stored.readForUpdate(this.closing))
     // A read that was sent before the win does not show who has taken a trigger since.
     if (sharesRead && this.#nextRun()?.kind === 'trigger') await controls.refresh()
     const next = this.#nextRun()
@@ -329,7 +329,7 @@ export class Job {
   #removeFinishedTriggers(): void {
     const { controls, reports } = this.deps
     const ids = finishedTriggers(this.#facts('held'))
-    this.#pending = { ...this.#pending, removed: ids }
+    this.#pending = { ...this.#pending, attemptedTriggerRemovals: ids }
     if (ids.length > 0)
       controls
         .update((all) => withoutTriggers(all, ids))

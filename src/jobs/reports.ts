@@ -103,7 +103,7 @@ export class JobReports {
     this.#count({ outcome: 'missed', count, durationMs: null, retryAt: null })
   }
 
-  seen({ lastSuccessAt }: StoredJob): void {
+  publishLastSuccess({ lastSuccessAt }: StoredJob): void {
     publish('mandate:job-record', () => ({ ...this.#about, lastSuccessAt }))
   }
 

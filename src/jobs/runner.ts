@@ -52,8 +52,14 @@ export class Runner {
     if (!leadership.isValid()) return
     this.#host.updatePending((pending) => withoutFalseStarts(pending, request.kind))
     const { attempt: number } = runIn(started, request.kind)
-    const isOpaque = request.call?.plan.source === 'node-cron'
-    const attempt = new Attempt({ ...request, isOpaque }, number, leadership, settings, backend.env.clock)
+    const isRunByNodeCron = request.call?.plan.source === 'node-cron'
+    const attempt = new Attempt(
+      { ...request, isRunByNodeCron },
+      number,
+      leadership,
+      settings,
+      backend.env.clock,
+    )
     this.#attempt = attempt
     this.#unfinished.add(attempt)
     void attempt.over.then(() => this.#unfinished.delete(attempt))
@@ -76,7 +82,7 @@ export class Runner {
     retryRule.succeeded()
     this.#host.written()
     if (missed > 0) reports.countMissed(missed)
-    reports.seen(record)
+    reports.publishLastSuccess(record)
   }
 
   stopCancelled(): void {

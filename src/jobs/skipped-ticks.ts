@@ -24,13 +24,13 @@ export function isPaused({ record, controls, timetable, settings }: Facts, tick:
  * for the election, for a record that has reached the tick, or for a second read some time after the first.
  */
 export function giveUp(draft: Draft, given: GivenUpTick): Draft {
-  const { view, record, pending, nowMs } = draft
+  const { freshness, record, pending, nowMs } = draft
   const { tick, reason, verdictAtMs = nowMs + START_WRITTEN_MS } = given
   const isSettled = !isUnaccounted(tick, record) || nowMs >= verdictAtMs
-  if (view === 'held' || (view === 'read' && isSettled)) return skip(draft, tick, reason)
+  if (freshness === 'held' || (freshness === 'read' && isSettled)) return skip(draft, tick, reason)
   let kept = given
-  if (view === 'read') kept = { ...given, verdictAtMs }
-  if (view === 'unreadable' && given.verdictAtMs === undefined) kept = { tick, reason: 'unreachable' }
+  if (freshness === 'read') kept = { ...given, verdictAtMs }
+  if (freshness === 'unreadable' && given.verdictAtMs === undefined) kept = { tick, reason: 'unreachable' }
   return { ...draft, pending: { ...pending, givenUp: [...pending.givenUp, kept].slice(-KEPT_MAX) } }
 }
 

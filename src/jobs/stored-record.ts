@@ -15,9 +15,9 @@ export class StoredRecord {
   readonly #backend: MemoBackend
   readonly #election: string
   #newest: StoredJob
-  /** The stored text, as of the last `open()` or `write()`. */
+  /** The stored text, as of the last `readForUpdate()` or `write()`. */
   #text: string | null = null
-  /** Counts the calls of `open()` and `write()` that have completed. */
+  /** Counts the calls of `readForUpdate()` and `write()` that have completed. */
   #version = 0
   /** The newest version that the store has had. `#newest` may also include the ticks of a `createSchedule`. */
   #stored: StoredJob | undefined
@@ -34,7 +34,7 @@ export class StoredRecord {
     return this.#newest
   }
 
-  /** Whether `open()` found nothing in the store. */
+  /** Whether `readForUpdate()` found nothing in the store. */
   get isNew(): boolean {
     return this.#text === null
   }
@@ -58,7 +58,7 @@ export class StoredRecord {
   }
 
   /** Reads the record in order to change it. Call it after winning the election. */
-  async open(signal: AbortSignal): Promise<StoredJob> {
+  async readForUpdate(signal: AbortSignal): Promise<StoredJob> {
     this.#text = await this.#backend.memo.read(this.#election, { signal })
     this.#version++
     const record = parseRecord(this.#text)

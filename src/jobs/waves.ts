@@ -20,7 +20,7 @@ export interface Place {
   /** Keeps the place for as long as `isBidding` returns true. */
   holdWhile(isBidding: () => boolean): void
   /** Gives the place to the next job. */
-  pass(): void
+  release(): void
 }
 
 interface Waiter {
@@ -49,10 +49,10 @@ export class Waves {
   }
 
   /** The first job of a burst does not wait, and the others for at most about `withinMs`. */
-  enter(withinMs: number, { canWait }: { readonly canWait: boolean }): Promise<Place> {
+  enter(withinMs: number, { isLowPriority }: { readonly isLowPriority: boolean }): Promise<Place> {
     const untilMs = this.#env.clock.monotonicMs() + withinMs
     if (this.#due++ > 0)
-      return new Promise((admit) => this.#queues[canWait ? 1 : 0]!.push({ untilMs, admit }))
+      return new Promise((admit) => this.#queues[isLowPriority ? 1 : 0]!.push({ untilMs, admit }))
     const place = this.#occupy(false)
     void this.#admitAll()
     return Promise.resolve(place)
@@ -93,7 +93,7 @@ export class Waves {
     return {
       hasWaited,
       holdWhile: (isBidding) => (occupant.isBidding = isBidding),
-      pass: () => {
+      release: () => {
         if (this.#occupants.delete(occupant)) this.#admitOne()
       },
     }

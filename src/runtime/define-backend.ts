@@ -291,7 +291,7 @@ class DefinedBackend<G extends Guarantee> implements Backend<G> {
   #withRules(session: Session, candidateId: string): ManagedSession | GuardedSession {
     const rules = { capabilities: this.capabilities, candidateId }
     if (!(session instanceof ManagedSession)) return new GuardedSession(session, rules)
-    session.keep(rules)
+    session.setEntryRules(rules)
     return session
   }
 

@@ -16,12 +16,12 @@ import { hasStandby, StandbyRow } from './standbys.ts'
 export interface CampaignSession extends SessionIdentity {
   readonly leaseMs: number
   /** The campaigns that hold their election, or may hold it because a bid went unanswered. */
-  readonly holding: Set<Campaign>
+  readonly heldOrBidding: Set<Campaign>
   /** Reads the row, after making the bid if there is one. */
   exchange(name: string, bid: Bid | undefined, signal: AbortSignal): Promise<NamedRow>
   free(release: Release): Promise<boolean>
   /** Reports that a row may still point to the session although no campaign wants it. */
-  leftBehind(): void
+  suspectLeftovers(): void
 }
 
 /** The first and the longest delay before a write is retried after it hit a locked row or lost to a faster rival. */
@@ -94,7 +94,7 @@ export class Campaign {
       if (row.token === token && isMine)
         await this.#waitOutLock(++this.#lockedReleases, this.#context.closed.signal)
       // If the row is locked, the open bid may be waiting for it.
-      if (row.token === token && !isMine) this.#session.leftBehind()
+      if (row.token === token && !isMine) this.#session.suspectLeftovers()
       token = isMine ? row.token : undefined
     }
     const wasTaken = this.#token !== undefined && token === undefined
@@ -125,7 +125,7 @@ export class Campaign {
     if (row.token <= token) this.#context.dataLoss.lostWrites()
     this.#unlisten?.()
     this.#setState({ is: 'idle' })
-    this.#session.leftBehind()
+    this.#session.suspectLeftovers()
     this.claim.lost(this.claim.exclusivity === 'token' ? 'superseded' : undefined)
   }
 
@@ -173,8 +173,8 @@ export class Campaign {
 
   #bid(token: bigint): Promise<NamedRow> {
     const { election: name, exclusivity, metadata, signal } = this.claim
-    const { highest } = this.#context.dataLoss
-    const above = highest > token ? highest : token
+    const { highestToken } = this.#context.dataLoss
+    const above = highestToken > token ? highestToken : token
     const isBlocked = this.#vacancy?.token === token && this.#vacancy.bids > 1
     const bid = { name, token, above, exclusivity, isBlocked, metadata: JSON.stringify(metadata) }
     this.#setState({ is: 'bidding', bid: this.#openBid?.token === token ? this.#openBid : bid })
@@ -189,19 +189,21 @@ export class Campaign {
 
   /** Tokens only increase, so a lower one means that the leader's row was deleted or restored. */
   #compareWithLast(row: NamedRow): void {
-    const { token, lease } = row
+    const { token, sessionRow } = row
     const last = this.#lastLeader
     if (last !== undefined && token < last.token)
       this.#context.dataLoss.lostWrites({ afterMs: last.seenAtMs })
-    if (last !== undefined && token > last.token && lease !== null) this.claim.rivalIsAlive?.(leaderIn(row))
-    this.#lastLeader = lease === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
+    if (last !== undefined && token > last.token && sessionRow !== null)
+      this.claim.rivalIsAlive?.(leaderIn(row))
+    this.#lastLeader =
+      sessionRow === null ? undefined : { token, seenAtMs: this.#context.env.clock.monotonicMs() }
   }
 
   /** Waits until the election may be vacant, or until its row has to be read again. */
   async #awaitVacancy(row: NamedRow, reader: RowReader): Promise<NextRequest> {
     const { env, leases } = this.#context
-    const { lease, token, exclusivity = 'time' } = row
-    const leftMs = lease === null ? 0 : leases.leftMs(lease)
+    const { sessionRow, token, exclusivity = 'time' } = row
+    const leftMs = sessionRow === null ? 0 : leases.leftMs(sessionRow)
     if (leftMs > 0) {
       if (exclusivity !== this.claim.exclusivity && this.#context.aliveForMs(row) > 0)
         throw otherExclusivity(this.claim, exclusivity)
@@ -217,13 +219,13 @@ export class Campaign {
     const yieldMs = this.#yieldUntilMs - env.clock.monotonicMs()
     if (yieldMs > 0 && (await hasStandby(this.#context, this.claim, this.#session)))
       return this.#standBy(reader, row, yieldMs)
-    if (lease !== null) await this.#context.evict(row)
+    if (sessionRow !== null) await this.#context.evict(row)
     if (vacancy.bids++ === 0) return { is: 'bid', token }
     if (vacantMs > this.#session.leaseMs && vacancy.bids > 3 && !vacancy.isReported) {
       vacancy.isReported = true
       env.report({ during: 'waiting for a transaction to end', error: blockedTakeover(row.name) })
     }
-    const notification = await reader.change(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
+    const notification = await reader.waitForChange(row, backOffMs(env.random, vacancy.bids - 1, ...RETRY_MS))
     return notification === undefined ? { is: 'bid', token } : requestAfter(notification)
   }
 
@@ -240,11 +242,11 @@ export class Campaign {
   async #standBy(reader: RowReader, row: NamedRow, withinMs: number): Promise<NextRequest> {
     this.#standby ??= new StandbyRow(this.#context, this.#session, row.name)
     void this.#standby.write().then(() => this.claim.waiting())
-    return requestAfter(await reader.change(row, withinMs))
+    return requestAfter(await reader.waitForChange(row, withinMs))
   }
 
   #stopWaiting(): void {
-    this.#standby?.remove().catch(() => this.#session.leftBehind())
+    this.#standby?.remove().catch(() => this.#session.suspectLeftovers())
     this.#standby = undefined
   }
 
@@ -276,8 +278,8 @@ export class Campaign {
 
   #setState(state: CampaignState): void {
     this.#state = state
-    if (state.is === 'idle') this.#session.holding.delete(this)
-    else this.#session.holding.add(this)
+    if (state.is === 'idle') this.#session.heldOrBidding.delete(this)
+    else this.#session.heldOrBidding.add(this)
   }
 }
 

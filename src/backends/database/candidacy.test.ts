@@ -201,7 +201,7 @@ describe('a leader', () => {
     const { server, start, within, enter } = contractScene()
     const { session } = await enter(start('a'))
     await within(50, start('supervisor').backend.releaseSession!(session.ticket!(), {}))
-    expect(server.read('job').lease).toBeNull()
+    expect(server.read('job').sessionRow).toBeNull()
   })
 
   it('gives up its elections at exit, if the table can write without waiting', async () => {
@@ -222,7 +222,7 @@ describe('in token mode', () => {
     const { server, start, within, lead } = scene()
     const heldAtProofs: string[][] = []
     const held = (): string[] => ['first', 'second', 'third'].filter((name) => server.rows.has(name))
-    const a = start('a', LEASE_MS, () => ({ prove: async () => void heldAtProofs.push(held()) }))
+    const a = start('a', LEASE_MS, () => ({ takeLivenessLock: async () => void heldAtProofs.push(held()) }))
     await lead(a, 'in time mode')
     await within(50, Promise.all(['first', 'second'].map((name) => a.election(name, token).campaign())))
     await within(50, a.election('third', token).campaign())

@@ -87,10 +87,10 @@ export class DatabaseContext implements Database {
     if (view === undefined) return new Snapshot(view)
     dataLoss.scope = view.scope
     dataLoss.serverClock.saw(view.nowUs)
-    for (const { name, token, metadata, lease } of view.rows) {
-      if (lease !== null) leases.saw(lease)
+    for (const { name, token, metadata, sessionRow } of view.rows) {
+      if (sessionRow !== null) leases.saw(sessionRow)
       const used = name === TOKEN_FLOOR ? BigInt(metadata ?? 0) : isElection(name) ? token : 0n
-      if (used > dataLoss.highest) dataLoss.highest = used
+      if (used > dataLoss.highestToken) dataLoss.highestToken = used
     }
     return new Snapshot(view)
   }
@@ -120,15 +120,15 @@ export class DatabaseContext implements Database {
    * Returns how much longer observers regard this row's session as alive. Candidates use `leases`, which is more
    * conservative.
    */
-  aliveForMs({ lease }: NamedRow): number {
-    if (lease === null) return 0
-    return Math.max(0, lease.expiresAtUs - this.dataLoss.serverClock.earliestUs()) / 1000
+  aliveForMs({ sessionRow }: NamedRow): number {
+    if (sessionRow === null) return 0
+    return Math.max(0, sessionRow.expiresAtUs - this.dataLoss.serverClock.earliestUs()) / 1000
   }
 
   /** Deletes the session of a row unless it has been renewed, which makes all its elections vacant. */
-  async evict({ lease, holder }: Pick<NamedRow, 'lease' | 'holder'>): Promise<void> {
-    if (lease === null) return
-    const { id, expiresAtUs } = lease
+  async evict({ sessionRow, holder }: Pick<NamedRow, 'sessionRow' | 'holder'>): Promise<void> {
+    if (sessionRow === null) return
+    const { id, expiresAtUs } = sessionRow
     if (!this.#evictions.has(id)) {
       const session = { id, expiresAtUs, candidateId: holder ?? '', elections: [] }
       const leaving = this.queue.run((call) => this.table.leave(session, call))

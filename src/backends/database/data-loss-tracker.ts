@@ -36,11 +36,11 @@ export class DataLossTracker {
   readonly serverClock: ServerClock
   readonly leases: Leases
   /** The highest token that this process has read. New tokens are above it, even if the store has lost it. */
-  highest = 0n
+  highestToken = 0n
   /** The token scope in the latest response. */
   scope: string | undefined
   /** Counts the signs of data loss. After each one, a session checks what it holds. */
-  version = 0
+  signCount = 0
   readonly #clock: Clock
   /** The lease of the backend. */
   readonly #lease: LongestLease
@@ -99,9 +99,9 @@ export class DataLossTracker {
    * Writes the first data-loss marker of a store that is new or was used by earlier versions. Resolves with true if the
    * table knew since when the store is safe.
    */
-  async adopt(view: View, table: ElectionTable, call: Call): Promise<boolean> {
+  async writeFirstMarker(view: View, table: ElectionTable, call: Call): Promise<boolean> {
     if (this.#view !== undefined || markerIn(view) !== null) return false
-    this.#adopter = view.own
+    this.#adopter = view.candidateSession
     const safeFromUs = await table.safeFromUs(call)
     if (safeFromUs === undefined) return false
     const leaseMs = Math.max(this.#lease.leaseMs, Math.ceil((safeFromUs - view.nowUs) / 1000))
@@ -151,15 +151,15 @@ export class DataLossTracker {
    * Records that a failover may have gone unnoticed. That is routine on a server without an identity, so only the
    * backend's own lease is waited for.
    */
-  unwatched(): void {
+  recordPossibleFailover(): void {
     this.#suspectDataLoss('unwatched', this.#lease)
   }
 
   /**
-   * Records that a session has expired, so that its row cannot reveal a loss. Like `unwatched`, that is routine after a
-   * pause.
+   * Records that a session has expired, so that its row cannot reveal a loss. That is routine after a pause, so only
+   * the backend's own lease is waited for.
    */
-  away(): void {
+  recordSessionExpiry(): void {
     this.#awayAtMs = this.#clock.monotonicMs()
     this.#suspectDataLoss('away', this.#lease)
   }
@@ -203,7 +203,7 @@ export class DataLossTracker {
     { leaseMs, candidateId } = this.#longest,
     atMs = this.#clock.monotonicMs(),
   ): void {
-    this.version++
+    this.signCount++
     if (atMs >= this.#suspectedAtMs) this.#lastSign = reason
     this.#suspectedAtMs = Math.max(this.#suspectedAtMs, atMs)
     if (atMs + leaseMs > this.#longestWait.untilMs)
@@ -211,9 +211,9 @@ export class DataLossTracker {
   }
 
   /** The first marker is wrong if the store was emptied before it arrived. Its writer then had to join again. */
-  #checkAdoption({ own }: View): void {
-    if (own === null || own.id !== this.#adopter?.id) return
-    if (own.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites({ reason: 'empty' })
+  #checkAdoption({ candidateSession }: View): void {
+    if (candidateSession === null || candidateSession.id !== this.#adopter?.id) return
+    if (candidateSession.expiresAtUs !== this.#adopter.expiresAtUs) this.lostWrites({ reason: 'empty' })
     this.#adopter = null
   }
 

@@ -104,7 +104,7 @@ export function defineDatabase(
   const { leaseMs = LEASE_DEFAULT_MS } = options
   const connectMs = Math.max(CONNECT_MIN_MS, leaseMs / 2)
   const timing = storeTiming(options, leaseMs)
-  const sessions = { unanswered: new Map<string, string>(), opened: new Map<string, string>() }
+  const sessions = { unconfirmedSessionIds: new Map<string, string>(), opened: new Map<string, string>() }
   const sweeper = new Sweeper()
   let shared: DataLossTracker | undefined
   return defineStore(

@@ -35,7 +35,7 @@ export interface DatabaseDriverOptions extends Database {
    * next attempt reuses the id, or it would have to wait for that session to expire. All drivers of a backend share one
    * map.
    */
-  readonly unanswered: Map<string, string>
+  readonly unconfirmedSessionIds: Map<string, string>
   /** By candidate id, the last session that this process opened, until it has deleted it. Also shared. */
   readonly opened: Map<string, string>
 }
@@ -58,20 +58,20 @@ export class DatabaseDriver implements StoreDriver {
       const close = notifier.listen(election, ({ is }) => (is === 'freed' || is === 'gap') && listener())
       // A table that sets `onAwaited` subscribes only while a reader waits. Its notifications may therefore stop at any
       // time, so the caller must keep polling.
-      return { arrive: () => notifier.arrive && notifier.onAwaited === undefined, close }
+      return { arrive: () => notifier.isReceiving && notifier.onAwaited === undefined, close }
     },
   }
   readonly #context: DatabaseContext
   readonly #sweeper: Sweeper
-  readonly #unanswered: Map<string, string>
+  readonly #unconfirmedSessionIds: Map<string, string>
   readonly #opened: Map<string, string>
   #preparing: Promise<boolean> | undefined
   #creating: Promise<void> | undefined
   #hasStore: boolean | undefined
 
-  constructor({ capabilities, unanswered, opened, sweeper, ...database }: DatabaseDriverOptions) {
+  constructor({ capabilities, unconfirmedSessionIds, opened, sweeper, ...database }: DatabaseDriverOptions) {
     this.capabilities = capabilities
-    this.#unanswered = unanswered
+    this.#unconfirmedSessionIds = unconfirmedSessionIds
     this.#opened = opened
     this.#sweeper = sweeper
     this.#context = new DatabaseContext(database)
@@ -93,14 +93,14 @@ export class DatabaseDriver implements StoreDriver {
     const { candidateId, leaseMs = timing.leaseMs } = request
     await this.#createIfMissing(o)
     const key = `${leaseMs} ${candidateId}`
-    const id = this.#unanswered.get(key) ?? this.#newSessionId()
-    this.#unanswered.set(key, id)
+    const id = this.#unconfirmedSessionIds.get(key) ?? this.#newSessionId()
+    this.#unconfirmedSessionIds.set(key, id)
     const wanted = { id, candidateId, leaseMs, forMs: leaseMs * STANDBY_LEASES }
     const joined = await join(this.#context, wanted, {
       signal: o.signal,
-      ownId: this.#opened.get(candidateId),
+      previousSessionId: this.#opened.get(candidateId),
     })
-    this.#unanswered.delete(key)
+    this.#unconfirmedSessionIds.delete(key)
     this.#opened.set(candidateId, id)
     const closed = (): void => void (this.#opened.get(candidateId) === id && this.#opened.delete(candidateId))
     return new DatabaseSession(this.#context, joined, { sweeper: this.#sweeper, on, closed })

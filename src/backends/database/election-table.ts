@@ -45,7 +45,7 @@ export interface SessionRow {
 /** A session with its candidate id. */
 export interface HeldSession {
   readonly holder: string
-  readonly lease: SessionRow
+  readonly sessionRow: SessionRow
 }
 
 export interface RowVersion {
@@ -63,7 +63,7 @@ export interface RowContent extends RowVersion {
 
 export interface NamedRow extends RowContent {
   /** The row of `session`, even if it has expired. It must not be read before the named row is. */
-  readonly lease: SessionRow | null
+  readonly sessionRow: SessionRow | null
   /** @default 'time' */
   readonly exclusivity?: Exclusivity
   /**
@@ -129,7 +129,7 @@ export interface View {
   /** The longest lease of the sessions that were alive within their last lease. It is 0 if there are none. */
   readonly longest: LongestLease
   /** The session row of the request's candidate id, which may have another `id`. */
-  readonly own: SessionRow | null
+  readonly candidateSession: SessionRow | null
   readonly isRenewed: boolean
   /** Rows that do not exist may be left out. */
   readonly rows: readonly NamedRow[]
@@ -220,6 +220,6 @@ export interface ElectionTable {
    */
   purge(beforeUs: number, o: Call): Promise<readonly HeldSession[] | void>
   /** For token mode. Lets other processes detect the death of this session's process, if the database allows that. */
-  prove?(session: string, o: Call): Promise<void>
+  takeLivenessLock?(session: string, o: Call): Promise<void>
   close(): Promise<void>
 }

@@ -72,7 +72,7 @@ describe('a leader that resigns and campaigns again', () => {
 
   // With a lease of 30 s, standbys poll every 3 s, and sessions are renewed every 10 s.
   it.for<[number, string, Term]>([
-    [100, 'notices arrive', { ledMs: 5000, hasNotifications: true }],
+    [100, 'notifications arrive', { ledMs: 5000, hasNotifications: true }],
     [100, 'none is listed yet', { ledMs: 5000, isAlone: true }],
     [3100, 'standbys poll', { ledMs: 5000 }],
     [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9970 }],

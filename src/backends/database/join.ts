@@ -22,7 +22,7 @@ export interface JoinedSession extends NewSession {
 export async function join(
   context: DatabaseContext,
   session: NewSession,
-  { signal, ownId }: Cancellable & { readonly ownId: string | undefined },
+  { signal, previousSessionId }: Cancellable & { readonly previousSessionId: string | undefined },
 ): Promise<JoinedSession> {
   const { env, table, queue, leases } = context
   const { candidateId, leaseMs } = session
@@ -31,30 +31,31 @@ export async function join(
     const sentAtMs = env.clock.monotonicMs()
     await queue.run((call) => table.join(session, call), { signal })
     const view = await firstView(context, session, { signal })
-    const { own } = view
-    if (own === null) {
+    const { candidateSession } = view
+    if (candidateSession === null) {
       misses++
       continue
     }
-    const isMine = own.id === session.id
-    if (isMine && own.expiresAtUs - view.nowUs > leaseMs * 1000) {
+    const isMine = candidateSession.id === session.id
+    if (isMine && candidateSession.expiresAtUs - view.nowUs > leaseMs * 1000) {
       // The row may be from an earlier attempt whose answer was lost.
-      const ageMs = Math.max(0, session.forMs - (own.expiresAtUs - view.nowUs) / 1000)
+      const ageMs = Math.max(0, session.forMs - (candidateSession.expiresAtUs - view.nowUs) / 1000)
       const writtenAtMs = Math.min(sentAtMs, env.clock.monotonicMs() - ageMs)
-      return { ...session, view, sentAtMs: writtenAtMs, expiresAtUs: own.expiresAtUs }
+      return { ...session, view, sentAtMs: writtenAtMs, expiresAtUs: candidateSession.expiresAtUs }
     }
-    leases.saw(own)
-    const leftMs = isMine ? 0 : leases.leftMs(own, STANDBY_LEASES)
+    leases.saw(candidateSession)
+    const leftMs = isMine ? 0 : leases.leftMs(candidateSession, STANDBY_LEASES)
     if (leftMs <= 0) {
       misses++
-      await context.evict({ lease: own, holder: candidateId })
+      await context.evict({ sessionRow: candidateSession, holder: candidateId })
       continue
     }
-    if (expiries.size === 0 && own.id === ownId) reportOwnSession(context, session, own, leftMs)
+    if (expiries.size === 0 && candidateSession.id === previousSessionId)
+      reportOwnSession(context, session, candidateSession, leftMs)
     else if (expiries.size === 0) env.report(idInUse(candidateId, leftMs))
     // One renewal proves nothing, because the last one of a dead process may arrive late.
-    if (expiries.add(own.expiresAtUs).size > 2) throw duplicateId(candidateId)
-    await pause(env.clock, Math.min(leftMs + 1, leaseMs / 2, own.leaseMs / 2), signal)
+    if (expiries.add(candidateSession.expiresAtUs).size > 2) throw duplicateId(candidateId)
+    await pause(env.clock, Math.min(leftMs + 1, leaseMs / 2, candidateSession.leaseMs / 2), signal)
   }
   throw sessionGone()
 }
@@ -66,9 +67,9 @@ async function firstView(context: DatabaseContext, session: NewSession, o: Cance
   const read = async (call: Call): Promise<View | undefined> => {
     const { view } = await context.sync({ session, names: [DATA_LOSS_MARKER] }, call)
     if (view === undefined) throw sessionGone()
-    if (!isAdopted && (await dataLoss.adopt(view, table, call))) return undefined
+    if (!isAdopted && (await dataLoss.writeFirstMarker(view, table, call))) return undefined
     dataLoss.saw(view)
-    if (view.identity === null && !isAdopted) dataLoss.unwatched()
+    if (view.identity === null && !isAdopted) dataLoss.recordPossibleFailover()
     await dataLoss.warnOthers(table, call)
     return view
   }

@@ -26,7 +26,7 @@ export class Leftovers {
     this.#context = context
     this.#session = session
     this.#isCampaigning = isCampaigning
-    this.#version = context.dataLoss.version
+    this.#version = context.dataLoss.signCount
     this.#checkedAtMs = context.env.clock.monotonicMs()
   }
 
@@ -48,8 +48,8 @@ export class Leftovers {
     const nowMs = env.clock.monotonicMs()
     const pauseMs = KEPT_LEASES * this.#session.leaseMs
     const isRoutine = nowMs - this.#checkedAtMs > pauseMs && this.#checkedAtMs < this.#releasedAtMs + pauseMs
-    if (!isRoutine && !this.#isSuspected && this.#version === dataLoss.version) return
-    this.#version = dataLoss.version
+    if (!isRoutine && !this.#isSuspected && this.#version === dataLoss.signCount) return
+    this.#version = dataLoss.signCount
     this.#checkedAtMs = nowMs
     this.#isSuspected = false
     this.#isChecking = true

@@ -56,7 +56,7 @@ it('wakes the readers once when a connection that delivers notifications is lost
   let lose = (): void => undefined
   const open = ({ lost }: { readonly lost: () => void }) => {
     lose = lost
-    notifier.arrive = true
+    notifier.isReceiving = true
     return Promise.resolve({ close: () => Promise.resolve() })
   }
   const { signal } = new AbortController()

@@ -90,7 +90,7 @@ export class Link<Open extends { close(): Promise<void> }> {
       ),
     )
     const lost = (): void => {
-      const wasListening = this.#connection === connecting && notifier?.arrive === true
+      const wasListening = this.#connection === connecting && notifier?.isReceiving === true
       this.#drop(connecting)
       // Readers that rely on notifications would now sleep for a lease, so wake them. Their next read opens a new
       // connection.
@@ -121,7 +121,7 @@ export class Link<Open extends { close(): Promise<void> }> {
     const { notifier } = this.#options
     this.#connection = undefined
     this.current = undefined
-    if (notifier !== undefined) notifier.arrive = false
+    if (notifier !== undefined) notifier.isReceiving = false
     this.#end(connection)
   }
 

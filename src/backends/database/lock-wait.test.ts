@@ -26,7 +26,7 @@ function setUp() {
 it('opens one connection for each leader, up to its limit', async () => {
   const { clock, options } = setUp()
   const wait = new LockWait(options)
-  for (const session of ['a', 'a', 'b', 'c']) wait.covers({ ...leader, session })
+  for (const session of ['a', 'a', 'b', 'c']) wait.tryWatch({ ...leader, session })
   await clock.advanceAsync(0)
   expect(options.open).toHaveBeenCalledTimes(2)
 })
@@ -34,9 +34,9 @@ it('opens one connection for each leader, up to its limit', async () => {
 it('covers() is false until the wait has had time to reach the server', async () => {
   const { clock, options } = setUp()
   const wait = new LockWait(options)
-  expect(wait.covers(leader)).toBe(false)
+  expect(wait.tryWatch(leader)).toBe(false)
   await clock.advanceAsync(1)
-  expect(wait.covers({ ...leader, election: 'other' })).toBe(false)
+  expect(wait.tryWatch({ ...leader, election: 'other' })).toBe(false)
   await clock.advanceAsync(100)
-  expect(wait.covers(leader)).toBe(true)
+  expect(wait.tryWatch(leader)).toBe(true)
 })

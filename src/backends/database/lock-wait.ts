@@ -50,7 +50,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
    * wait, or if it has only just begun, because the leader could give up the lock between their read and the wait's
    * arrival.
    */
-  covers(leader: WatchedLeader): boolean {
+  tryWatch(leader: WatchedLeader): boolean {
     const { session, election } = leader
     const { env, leaders } = this.#options
     let elections = this.#elections.get(session)

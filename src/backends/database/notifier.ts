@@ -29,7 +29,7 @@ export class Notifier {
   readonly #clock: Clock
   readonly #readers = new Map<string, Set<(notification: Notification) => void>>()
   /** True if the notifications of other processes arrive. Otherwise elections are polled at short intervals. */
-  arrive = false
+  isReceiving = false
   /** Called when a reader begins to wait. A table whose notifications are costly can put off subscribing until then. */
   onAwaited: (() => void) | undefined
   readonly #waiting = new Set<unknown>()

@@ -37,11 +37,11 @@ export function observe(context: DatabaseContext, name: string, on: ObserveEvent
     while (!signal.aborted) {
       try {
         const row = await reader.read()
-        await reader.change(row, emit(row))
+        await reader.waitForChange(row, emit(row))
       } catch (error) {
         if (signal.aborted) return
         updates.unknown(error)
-        await reader.change(undefined)
+        await reader.waitForChange(undefined)
       }
     }
   }

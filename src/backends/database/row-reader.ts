@@ -38,16 +38,21 @@ export class RowReader {
     const { probes, leases, notifier, dataLoss } = this.#context
     const last = this.#unchanged
     this.#unchanged = undefined
-    if (!last?.lease || !notifier.arrive || this.#version !== dataLoss.version || ++this.#skips > SKIPS_MAX) {
+    if (
+      !last?.sessionRow ||
+      !notifier.isReceiving ||
+      this.#version !== dataLoss.signCount ||
+      ++this.#skips > SKIPS_MAX
+    ) {
       this.#skips = 0
-      this.#version = dataLoss.version
+      this.#version = dataLoss.signCount
       return this.#fetch()
     }
-    const { id, expiresAtUs } = last.lease
+    const { id, expiresAtUs } = last.sessionRow
     if (probes.has(id)) await probes.get(id)?.catch(() => undefined)
     const lease = leases.newest(id)
     if (lease !== undefined && lease.expiresAtUs > expiresAtUs && leases.leftMs(lease) > 0)
-      return { ...last, lease }
+      return { ...last, sessionRow: lease }
     const probe = this.#fetch().finally(() => probes.delete(id))
     probes.set(id, probe)
     return probe
@@ -57,10 +62,10 @@ export class RowReader {
    * Waits for a notification, for `withinMs`, or until the row has to be polled. `row` is undefined after a failed
    * read.
    */
-  async change(row: NamedRow | undefined, withinMs = Infinity): Promise<Notification | undefined> {
+  async waitForChange(row: NamedRow | undefined, withinMs = Infinity): Promise<Notification | undefined> {
     const { notifier, timing, pollMs } = this.#context
     if (row === undefined) await this.#notifications.backOff()
-    const watchedMs = row?.watchedForMs ?? (row !== undefined && notifier.arrive ? Infinity : pollMs)
+    const watchedMs = row?.watchedForMs ?? (row !== undefined && notifier.isReceiving ? Infinity : pollMs)
     const notification = await this.#notifications.next(
       Math.min(withinMs + MARGIN_MS, watchedMs, timing.leaseMs + MARGIN_MS),
     )

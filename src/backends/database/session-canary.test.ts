@@ -35,14 +35,14 @@ function find(given: Case): Finding {
     written: { sentAtMs, forMs: ttlMs, expiresAtUs: us(ttlMs) },
     replacedUs: replacedMs === undefined ? [] : [us(replacedMs)],
     unanswered: hasUnanswered ? renewal : undefined,
-    open: hasUnanswered || askedMs !== undefined ? renewal : undefined,
+    unconfirmedRenewal: hasUnanswered || askedMs !== undefined ? renewal : undefined,
     askedMs,
   }
   const view: View = {
     scope: 'store',
     identity: 'server',
     nowUs: us(serverMs),
-    own: expiryMs === null ? null : { id: rowId, leaseMs, expiresAtUs: us(expiryMs) },
+    candidateSession: expiryMs === null ? null : { id: rowId, leaseMs, expiresAtUs: us(expiryMs) },
     isRenewed: false,
     longest: { leaseMs },
     rows: [],
@@ -125,13 +125,13 @@ it.for<['lives on' | 'ends', string, Case]>([
   expect(find(given).isAlive).toBe(outcome === 'lives on')
 })
 
-it.for<['trusted' | 'doubted', string, Case]>([
+it.for<['trusted' | 'suspected', string, Case]>([
   ['trusted', 'a fifth of a lease', { nowMs: 200 }],
-  ['doubted', 'more than a fifth of a lease', { nowMs: 201 }],
+  ['suspected', 'more than a fifth of a lease', { nowMs: 201 }],
   ['trusted', '2 s of a long lease', { leaseMs: 60_000, nowMs: 2000 }],
-  ['doubted', 'more than 2 s of a long lease', { leaseMs: 60_000, nowMs: 2001 }],
-  ['doubted', 'an unanswered renewal', afterSilence],
+  ['suspected', 'more than 2 s of a long lease', { leaseMs: 60_000, nowMs: 2001 }],
+  ['suspected', 'an unanswered renewal', afterSilence],
 ])('a server without an identity is %s after %s', ([outcome, , given]) => {
-  expect(find({ ...given, view: { identity: null } }).isUnwatched).toBe(outcome === 'doubted')
+  expect(find({ ...given, view: { identity: null } }).isUnwatched).toBe(outcome === 'suspected')
   expect(find(given).isUnwatched).toBe(false)
 })

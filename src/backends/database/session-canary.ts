@@ -46,7 +46,7 @@ export interface Expected {
   /** The first renewal since `written` that got no answer, and so may have taken effect. */
   readonly unanswered: Sent | undefined
   /** `unanswered`, or else the renewal in the request that is being answered. */
-  readonly open: Sent | undefined
+  readonly unconfirmedRenewal: Sent | undefined
   /** The TTL that this request has asked for, if it was a renewal. */
   readonly askedMs: number | undefined
 }
@@ -125,16 +125,17 @@ export class SessionCanary {
       const snapshot = await this.#context.sync(request, call)
       const { view } = snapshot
       // A table may have repeated this renewal itself, after a conflict.
-      const open = this.#unanswered
+      const unconfirmedRenewal = this.#unanswered
       this.#unanswered = earlier
-      if (view === undefined || !this.#learn(view, { open, askedMs: forMs })) {
+      if (view === undefined || !this.#learn(view, { unconfirmedRenewal, askedMs: forMs })) {
         if (view === undefined) dataLoss.lostWrites({ reason: 'empty' })
         this.#ended()
         break
       }
-      if (view.isRenewed) this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: forMs! })
+      if (view.isRenewed)
+        this.#wrote({ expiresAtUs: view.candidateSession!.expiresAtUs, sentAtMs, forMs: forMs! })
       // A standby's row may stay unchanged for longer than a lease, so its age would prove nothing.
-      if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.own!)
+      if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.candidateSession!)
       await dataLoss.warnOthers(table, call)
       if (renewal === undefined || view.isRenewed) return snapshot
     }
@@ -147,7 +148,7 @@ export class SessionCanary {
   }
 
   /** Reports any sign of data loss to the `DataLossTracker`, and returns false if the session has ended. */
-  #learn(view: View, request: Pick<Expected, 'open' | 'askedMs'>): boolean {
+  #learn(view: View, request: Pick<Expected, 'unconfirmedRenewal' | 'askedMs'>): boolean {
     const { env, dataLoss } = this.#context
     const nowMs = env.clock.monotonicMs()
     const lastSeenAtMs = this.#seenAtMs
@@ -163,12 +164,12 @@ export class SessionCanary {
     this.#view = view
     this.#seenAtMs = nowMs
     dataLoss.saw(view)
-    if (isUnwatched) dataLoss.unwatched()
+    if (isUnwatched) dataLoss.recordPossibleFailover()
     if (sign === 'lost') dataLoss.lostWrites({ afterMs: lastSeenAtMs })
-    if (sign === 'away') dataLoss.away()
+    if (sign === 'away') dataLoss.recordSessionExpiry()
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
-      const sentAtMs = verdict === 'late-renewal' ? request.open!.sentAtMs : -Infinity
-      this.#wrote({ expiresAtUs: view.own!.expiresAtUs, sentAtMs, forMs: this.#leaseMs })
+      const sentAtMs = verdict === 'late-renewal' ? request.unconfirmedRenewal!.sentAtMs : -Infinity
+      this.#wrote({ expiresAtUs: view.candidateSession!.expiresAtUs, sentAtMs, forMs: this.#leaseMs })
     }
     return isAlive
   }
@@ -184,28 +185,28 @@ export class SessionCanary {
 /** Compares the session's row in an answer with what the process expects. `nowMs` is `clock.monotonicMs()`. */
 export function examine(view: View, nowMs: number, expected: Expected): Finding {
   const { id, leaseMs, scope, written, unanswered } = expected
-  const { own } = view
+  const { candidateSession } = view
   // Behind routers, each answer may come from another clock, so its time cannot show that the session has expired.
   const nowUs = view.clockId === null ? -Infinity : view.nowUs
   const ageMs = nowMs - written.sentAtMs
-  const isPresent = own?.id === id
+  const isPresent = candidateSession?.id === id
   const verdict = isPresent
-    ? verdictOnExpiry(own.expiresAtUs, view.isRenewed, expected)
+    ? verdictOnExpiry(candidateSession.expiresAtUs, view.isRenewed, expected)
     : verdictOnAbsence(ageMs, nowUs, expected)
   return {
     verdict,
     sign: SIGN_AFTER[verdict],
     isUnwatched: view.identity === null && (unanswered !== undefined || ageMs > 2 * beatMsOf(leaseMs)),
-    isAlive: isPresent && view.scope === scope && own.expiresAtUs > nowUs,
+    isAlive: isPresent && view.scope === scope && candidateSession.expiresAtUs > nowUs,
   }
 }
 
 function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expected): Verdict {
-  const { leaseMs, written, replacedUs, open } = expected
+  const { leaseMs, written, replacedUs, unconfirmedRenewal } = expected
   if (isRenewed) return 'renewed'
   if (expiresAtUs === written.expiresAtUs) return 'unchanged'
   const isNew = expiresAtUs >= leastNextUs(written, leaseMs) && !replacedUs.includes(expiresAtUs)
-  return isNew && open !== undefined ? 'late-renewal' : 'rolled-back'
+  return isNew && unconfirmedRenewal !== undefined ? 'late-renewal' : 'rolled-back'
 }
 
 /** Others delete a session only after it has expired. A bid may have cut its TTL to one lease. */

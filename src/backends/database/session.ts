@@ -46,7 +46,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly scope: string
   readonly leaseMs: number
   readonly grantedMs: number
-  readonly holding = new Set<Campaign>()
+  readonly heldOrBidding = new Set<Campaign>()
   readonly releaseAtExit?: () => void
   readonly #context: DatabaseContext
   readonly #sweeper: Sweeper
@@ -76,7 +76,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#context = context
     this.#sweeper = sweeper
     this.#closed = closed
-    this.#check = { version: context.dataLoss.version, done: Promise.resolve() }
+    this.#check = { version: context.dataLoss.signCount, done: Promise.resolve() }
     this.#canary = new SessionCanary(context, joined, () => {
       this.#stop()
       on.ended()
@@ -95,8 +95,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     // This listener is also called after a reconnect. The server may have crashed before a release reached its disk,
     // so rows may still point to this session.
     this.#unlisten = notifier.listen(this.#mailbox.name, () => {
-      this.leftBehind()
-      if (this.holding.size > 0) this.#renew([], {}).catch(() => undefined)
+      this.suspectLeftovers()
+      if (this.heldOrBidding.size > 0) this.#renew([], {}).catch(() => undefined)
     })
     if (table.leaveNow !== undefined) this.releaseAtExit = () => table.leaveNow?.(this.#ending())
     this.#scheduleBeat()
@@ -141,7 +141,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
 
   async renew(o: Cancellable): Promise<number> {
     // A standby may report a renewal without sending one, because any bid that wins later also renews the session.
-    if (this.holding.size > 0 || this.#canary.usedShare >= RENEW_ALONE) {
+    if (this.heldOrBidding.size > 0 || this.#canary.usedShare >= RENEW_ALONE) {
       const due = this.#nextToCheck()
       const renewing = this.#renew(
         due.map(({ claim }) => claim.election),
@@ -176,12 +176,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return (await this.#releases.add(release)).has(release.name)
   }
 
-  leftBehind(): void {
+  suspectLeftovers(): void {
     this.#leftovers.suspect()
   }
 
   get #ttlMs(): number {
-    return this.leaseMs * (this.holding.size > 0 ? 1 : STANDBY_LEASES)
+    return this.leaseMs * (this.heldOrBidding.size > 0 ? 1 : STANDBY_LEASES)
   }
 
   /**
@@ -190,7 +190,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    */
   #headStartMs(campaign: Campaign, ledMs: number): number {
     const { notifier, pollMs } = this.#context
-    if (notifier.arrive) return 0
+    if (notifier.isReceiving) return 0
     if (this.#askedToResign.has(campaign)) return pollMs
     return campaign.claim.takesTurns === false ? 0 : Math.min(pollMs, ledMs - YIELD_MS)
   }
@@ -205,9 +205,9 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   #sync(names: readonly string[], bids: readonly Bid[], call: Call): Promise<Snapshot> {
-    const isStandby = this.holding.size === 0
+    const isStandby = this.heldOrBidding.size === 0
     // A read may find the win of an earlier bid. It counts only together with a renewal.
-    const mayWin = bids.length > 0 || names.some((name) => this.holding.has(this.#campaigns.get(name)!))
+    const mayWin = bids.length > 0 || names.some((name) => this.heldOrBidding.has(this.#campaigns.get(name)!))
     const isDue = mayWin || this.#canary.usedShare >= (isStandby ? RENEW_WITH_READ : 1)
     return this.#canary.sync({ names, bids, isStandby, forMs: isDue ? this.#ttlMs : undefined }, call)
   }
@@ -234,20 +234,20 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     const { env, notifier } = this.#context
     const { beatMs } = this.#canary
     this.#extraRenewalTimer?.cancel()
-    if (this.#isOver || (beatMs === Infinity && notifier.arrive)) return
+    if (this.#isOver || (beatMs === Infinity && notifier.isReceiving)) return
     const delayMs = fromMs + Math.min(beatMs, POLL_MAX_MS) - env.clock.monotonicMs()
     this.#extraRenewalTimer = env.clock.setTimer(Math.max(0, delayMs), () => {
-      if (beatMs === Infinity && this.holding.size === 0) this.#scheduleBeat()
+      if (beatMs === Infinity && this.heldOrBidding.size === 0) this.#scheduleBeat()
       else this.#renew([], {}).catch(() => undefined)
     })
   }
 
   #nextToCheck(): readonly Campaign[] {
     const due: Campaign[] = []
-    for (const campaign of this.holding) if (due.push(campaign) === CHECKS_PER_RENEWAL) break
+    for (const campaign of this.heldOrBidding) if (due.push(campaign) === CHECKS_PER_RENEWAL) break
     for (const campaign of due) {
-      this.holding.delete(campaign)
-      this.holding.add(campaign)
+      this.heldOrBidding.delete(campaign)
+      this.heldOrBidding.add(campaign)
     }
     return due
   }
@@ -257,9 +257,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
    * row has been reread.
    */
   async #checkAfterDataLoss(): Promise<void> {
-    const { version } = this.#context.dataLoss
-    if (this.#check?.version !== version)
-      this.#check = { version, done: Promise.all([...this.holding].map((campaign) => campaign.check())) }
+    const { signCount } = this.#context.dataLoss
+    if (this.#check?.version !== signCount)
+      this.#check = {
+        version: signCount,
+        done: Promise.all([...this.heldOrBidding].map((campaign) => campaign.check())),
+      }
     await this.#check.done.catch((error: unknown) => {
       this.#check = undefined
       throw error
@@ -269,7 +272,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #takeLivenessLock(): Promise<void> {
     const { queue, table } = this.#context
     this.#livenessLock ??= queue
-      .run(async (call) => table.prove?.(this.id, call))
+      .run(async (call) => table.takeLivenessLock?.(this.id, call))
       .finally(() => (this.#livenessLock = undefined))
     return this.#livenessLock
   }
@@ -283,7 +286,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   #ending(
-    elections: readonly string[] = [...this.holding].map(({ claim }) => claim.election),
+    elections: readonly string[] = [...this.heldOrBidding].map(({ claim }) => claim.election),
   ): EndingSession {
     return { id: this.id, candidateId: this.candidateId, elections }
   }

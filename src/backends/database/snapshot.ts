@@ -15,7 +15,14 @@ export class Snapshot {
   /** A row that does not exist is empty, and has the token 0n. */
   row(name: string): NamedRow {
     return (
-      this.#rows.get(name) ?? { name, token: 0n, session: null, holder: null, metadata: null, lease: null }
+      this.#rows.get(name) ?? {
+        name,
+        token: 0n,
+        session: null,
+        holder: null,
+        metadata: null,
+        sessionRow: null,
+      }
     )
   }
 }

@@ -16,7 +16,7 @@ export function namedRowOf(row: Row): NamedRow {
     holder: row['holder'] as string | null,
     metadata: row['metadata'] as string | null,
     exclusivity: isTrue(row['is_by_token']) ? 'token' : 'time',
-    lease: sessionRowOf(row['session'], row['expires_us'], row['lease_ms']),
+    sessionRow: sessionRowOf(row['session'], row['expires_us'], row['lease_ms']),
   }
 }
 
@@ -42,7 +42,7 @@ export function viewOf(
       leaseMs: Number(first['longest_ms']),
       candidateId: (first['longest_id'] as string | null) ?? undefined,
     },
-    own: sessionRowOf(first['own_id'], first['own_expires_us'], first['own_lease_ms']),
+    candidateSession: sessionRowOf(first['own_id'], first['own_expires_us'], first['own_lease_ms']),
     isRenewed: isTrue(first['is_renewed']),
     rows: rows.filter((row) => row['name'] !== null).map(watched),
   }

@@ -20,7 +20,9 @@ export async function hasStandby(
 ): Promise<boolean> {
   const namePrefix = standbyPrefix(election)
   const { rows } = await context.page({ namePrefix }, signal)
-  return rows.some(({ name, lease }) => name.startsWith(namePrefix) && lease !== null && lease.id !== id)
+  return rows.some(
+    ({ name, sessionRow }) => name.startsWith(namePrefix) && sessionRow !== null && sessionRow.id !== id,
+  )
 }
 
 export class StandbyRow {
@@ -39,8 +41,8 @@ export class StandbyRow {
   /** Writes the row, unless the store is known to have it. Never rejects, because no election depends on it. */
   write(): Promise<void> {
     const { dataLoss, puts } = this.#context
-    if (this.#version === dataLoss.version) return this.#writing
-    this.#version = dataLoss.version
+    if (this.#version === dataLoss.signCount) return this.#writing
+    this.#version = dataLoss.signCount
     return (this.#writing = puts.add(this.#row).catch(() => (this.#version = undefined)))
   }
 

@@ -60,7 +60,7 @@ export class Sweeper {
       const vacantBelow = BigInt(Math.floor(keptSinceUs(context)))
       const { rows, next } = await context.page({ vacantBelow, cursor: this.#cursor })
       const idle = rows.filter(
-        ({ name, token, lease }) => lease === null && token < vacantBelow && !isPermanent(name),
+        ({ name, token, sessionRow }) => sessionRow === null && token < vacantBelow && !isPermanent(name),
       )
       await retire(context, idle)
       this.#cursor = next
@@ -77,8 +77,8 @@ function keptSinceUs({ dataLoss, timing }: DatabaseContext): number {
 
 /** False if some of the sessions may still be alive. */
 async function evictAll(context: DatabaseContext, sessions: readonly HeldSession[]): Promise<boolean> {
-  for (const { lease } of sessions) context.leases.saw(lease)
-  const dead = sessions.filter(({ lease }) => context.leases.leftMs(lease, STANDBY_LEASES) <= 0)
+  for (const { sessionRow } of sessions) context.leases.saw(sessionRow)
+  const dead = sessions.filter(({ sessionRow }) => context.leases.leftMs(sessionRow, STANDBY_LEASES) <= 0)
   for (const session of dead) await context.evict(session)
   return dead.length === sessions.length
 }

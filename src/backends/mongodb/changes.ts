@@ -39,7 +39,7 @@ export class Changes {
     const { env, notifier } = this.#options
     const nowMs = env.clock.monotonicMs()
     if (!notifier.areAwaited) {
-      if (notifier.arrive && nowMs - this.#awaitedAtMs > LINGER_MS)
+      if (notifier.isReceiving && nowMs - this.#awaitedAtMs > LINGER_MS)
         this.#stream?.close().catch(() => undefined)
       return
     }
@@ -79,8 +79,8 @@ export class Changes {
 
   #setArriving(arrive: boolean): void {
     const { notifier } = this.#options
-    if (this.#isClosed || notifier.arrive === arrive) return
-    notifier.arrive = arrive
+    if (this.#isClosed || notifier.isReceiving === arrive) return
+    notifier.isReceiving = arrive
     notifier.wake()
   }
 }

@@ -129,6 +129,6 @@ export function sessionRowOf(document: SessionDocument | undefined): SessionRow 
 }
 
 export function namedRowOf({ _id: name, token, session, holder, metadata, leases }: JoinedRow): NamedRow {
-  const lease = sessionRowOf(leases.find((each) => each.session === session))
-  return { name, token: BigInt(token), session, holder, metadata, lease }
+  const sessionRow = sessionRowOf(leases.find((each) => each.session === session))
+  return { name, token: BigInt(token), session, holder, metadata, sessionRow }
 }

@@ -87,7 +87,7 @@ export class MongodbTable implements ElectionTable {
     // A lease counts from before its renewal is sent, so a concurrent read is recent enough. That saves a round trip.
     const [own, view] = await Promise.all([this.#renew(session, renewal, o), this.#view(request, o)])
     if (own === null) return this.#view(request, o)
-    return view?.own?.id === own.id ? { ...view, own, isRenewed: true } : view
+    return view?.candidateSession?.id === own.id ? { ...view, candidateSession: own, isRenewed: true } : view
   }
 
   async bid({ id, candidateId }: SessionIdentity, bids: readonly Bid[], o: Call): Promise<void> {
@@ -159,7 +159,7 @@ export class MongodbTable implements ElectionTable {
     const isDead = { ...ANY_ID, $expr: { $lt: [FORGOTTEN_AT, dateOf(beforeUs)] } }
     const pipeline = [{ $match: isDead }, { $limit: this.batchMax }]
     const dead = await this.#commands.aggregate<SessionDocument>(this.#collections.sessions, pipeline, o)
-    return dead.map((document) => ({ holder: document._id, lease: sessionRowOf(document)! }))
+    return dead.map((document) => ({ holder: document._id, sessionRow: sessionRowOf(document)! }))
   }
 
   close(): Promise<void> {
@@ -178,7 +178,7 @@ export class MongodbTable implements ElectionTable {
       nowUs: microsOf(view.now),
       ...origin,
       longest: { leaseMs: view.longest[0]?.leaseMs ?? 0, candidateId: view.longest[0]?._id },
-      own: sessionRowOf(view.own[0]),
+      candidateSession: sessionRowOf(view.own[0]),
       isRenewed: false,
       rows: view.rows.map(namedRowOf),
     }
@@ -217,8 +217,8 @@ export class MongodbTable implements ElectionTable {
     const found = await this.#read<JoinedRow>(rowsPipeline(this.#collections, names), o)
     const rows = new Map(found.map((row) => [row._id, namedRowOf(row)]))
     return versions.flatMap((wanted) => {
-      const { token = 0n, session = null, lease = null } = rows.get(wanted.name) ?? {}
-      const isAvailable = token === wanted.token && (lease === null || session === owner)
+      const { token = 0n, session = null, sessionRow = null } = rows.get(wanted.name) ?? {}
+      const isAvailable = token === wanted.token && (sessionRow === null || session === owner)
       return isAvailable ? [{ wanted, filter: { ...versionOf(wanted), session } }] : []
     })
   }

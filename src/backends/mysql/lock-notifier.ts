@@ -38,9 +38,9 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
   }
 
   /** True if the readers of this row will be woken when its leader rings. */
-  hears({ name, token, lease }: NamedRow): boolean {
-    if (lease === null || !isElection(name)) return false
-    return this.#lockWait?.covers({ election: name, session: lease.id, token }) === true
+  hears({ name, token, sessionRow }: NamedRow): boolean {
+    if (sessionRow === null || !isElection(name)) return false
+    return this.#lockWait?.tryWatch({ election: name, session: sessionRow.id, token }) === true
   }
 
   /**

@@ -53,9 +53,9 @@ async function reportsOf(
   listeners.at(-1)?.lost()
   await ask()
   await clock.advanceAsync(2000)
-  const { arrive } = notifier
+  const { isReceiving } = notifier
   await link.close()
-  return { arrive, reports }
+  return { arrive: isReceiving, reports }
 }
 
 it('reports missing notifications once, even after another connection', async () => {

@@ -80,7 +80,7 @@ export class PostgresLink {
     if (this.isListenRefused) this.#notifications = 'blocked'
     if (this.#notifications === 'untested')
       this.#notifications = await this.#testNotifications(connection, loginMs, probing.signal)
-    notifier.arrive = this.#notifications === 'arrive'
+    notifier.isReceiving = this.#notifications === 'arrive'
     const timeoutMs = Math.ceil(connectMs)
     // An application's single Client is never abandoned, so it needs no lock timeout.
     if (!this.keepsLocks) return source.connectSecond ? withLockTimeout(connection, timeoutMs) : connection

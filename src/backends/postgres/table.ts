@@ -168,7 +168,7 @@ export class PostgresTable implements ElectionTable {
     await this.#query('purge', [Math.floor(beforeUs)], o)
   }
 
-  async prove(session: string, o: Call): Promise<void> {
+  async takeLivenessLock(session: string, o: Call): Promise<void> {
     const { locked, keepsLocks } = this.#link
     if (!(await this.#setup.features(o)).locks) return
     if (keepsLocks && !locked.has(session)) await this.#sql.ask(LOCK, [session], o)
@@ -201,9 +201,10 @@ export class PostgresTable implements ElectionTable {
     return (await this.#sql.unlessMissing(this.#sql.ask(this.#statements[name], values, o))) ?? []
   }
 
-  #watch({ name, token, lease, exclusivity }: NamedRow, row: Row): number | undefined {
-    if (exclusivity !== 'token' || lease === null) return undefined
-    if (isTrue(row['is_unwatched'])) this.#lockWait?.covers({ election: name, session: lease.id, token })
+  #watch({ name, token, sessionRow, exclusivity }: NamedRow, row: Row): number | undefined {
+    if (exclusivity !== 'token' || sessionRow === null) return undefined
+    if (isTrue(row['is_unwatched']))
+      this.#lockWait?.tryWatch({ election: name, session: sessionRow.id, token })
     // The process that waits for the leader's lock may die, and then another one has to take its place.
     return this.#link.keepsLocks ? LOCK_WAIT_S * 500 : undefined
   }

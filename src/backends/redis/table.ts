@@ -113,7 +113,7 @@ export class RedisTable implements ElectionTable {
       nowUs: Number(now),
       identity: identityIn(outerInfo ?? info),
       longest: { leaseMs: Number(longestUs) / 1000, candidateId: longestId },
-      own: sessionRowOf(own),
+      candidateSession: sessionRowOf(own),
       isRenewed: isRenewed === 1,
       rows: rows.map((row, index) => namedRowOf(ordered[index]!, row)),
     }
@@ -176,7 +176,7 @@ export class RedisTable implements ElectionTable {
     const connection = await connect({ ...o, database, channel: this.#channel, heard, warn })
     try {
       const features = await settledOrAborted(featuresOf(connection, this.#keys([]), this.#channel), o.signal)
-      notifier.arrive = connection.isSubscribed && features.canPublish
+      notifier.isReceiving = connection.isSubscribed && features.canPublish
       if (features.eviction?.startsWith('allkeys') === true && !this.#hasWarned) {
         this.#hasWarned = true
         const message = `its maxmemory-policy is ${features.eviction}, so it drops elections and job records when memory is full. Set noeviction or volatile-lru`
@@ -254,6 +254,6 @@ function namedRowOf(name: string, [token, session, holder, metadata, lease]: Row
     session: session || null,
     holder: holder || null,
     metadata: metadata || null,
-    lease: sessionRowOf(lease),
+    sessionRow: sessionRowOf(lease),
   }
 }

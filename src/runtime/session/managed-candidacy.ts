@@ -31,14 +31,14 @@ export interface CandidacyHost {
   liveRenewal(own: Renewal | undefined): Renewal | undefined
   /** Why the session is not being renewed. */
   failure(): OngoingFailure | undefined
-  /** Calls the candidacy's `proven` at the next renewal. */
+  /** Calls the candidacy's `tryConfirmWin` at the next renewal. */
   awaitProof(candidacy: ManagedCandidacy): void
   /** Reports that a candidacy has ended. The next one in the same election waits for `released`. */
   ended(candidacy: ManagedCandidacy, released: Promise<void>): void
   /** Waits before a failed call is retried, and resolves early if the session ends. */
   pause(tries: number): Promise<void>
   /** Resolves with the result of `promise`, or with `unknown` if that takes too long. */
-  answer<T>(promise: Promise<T>, o: Cancellable): Promise<T | 'unknown'>
+  awaitOrUnknown<T>(promise: Promise<T>, o: Cancellable): Promise<T | 'unknown'>
   /** Stops renewing the session, because the store has forbidden a release. */
   abandon(cause: unknown): void
   report(during: string, error: unknown, activity?: BackgroundFailure['activity']): void
@@ -111,7 +111,7 @@ export class ManagedCandidacy implements Candidacy {
       renewed: (renewal) => {
         this.#ownRenewal = renewal
         if (this.holds) this.renewed(renewal)
-        else this.proven()
+        else this.tryConfirmWin()
       },
       rankChanged: (order) => this.#rankChanged(order),
       // The spread comes last, because Node.js 20 adds fields fifty times more slowly to a literal that begins with
@@ -143,7 +143,7 @@ export class ManagedCandidacy implements Candidacy {
         checkToken(token)
         this.#failure = undefined
         this.#state = { is: 'granted', token }
-        return this.proven()
+        return this.tryConfirmWin()
       } catch (error) {
         if (!this.#isAcquiring()) return
         this.#failure = { error, since: this.#failure?.since ?? this.#host.clock.wallMs() }
@@ -164,7 +164,7 @@ export class ManagedCandidacy implements Candidacy {
   }
 
   /** Reports the win if there is one and a renewal proves its lease. */
-  proven(): void {
+  tryConfirmWin(): void {
     if (this.#state.is !== 'granted') return
     const renewal = this.#host.liveRenewal(this.#ownRenewal)
     if (renewal === undefined) return this.#host.awaitProof(this)
@@ -227,15 +227,15 @@ export class ManagedCandidacy implements Candidacy {
 
   async leave(o: Cancellable): Promise<LeaveResult> {
     if (this.#state.is === 'over') return 'was-not-holder'
-    return this.#host.answer(this.#giveBack(undefined), o)
+    return this.#host.awaitOrUnknown(this.#giveBack(undefined), o)
   }
 
   async transfer(to: string, o: Cancellable): Promise<'done' | 'refused' | 'unknown'> {
     if (!this.holds || this.#host.driver.isWaiting === undefined) return 'refused'
     const query = this.#queryTarget(to, o)
     // The query changes nothing in the store, so the leadership continues if it goes unanswered.
-    if ((await this.#host.answer(query, o)) !== 'waiting' || !this.holds) return 'refused'
-    const left = await this.#host.answer(this.end('transferred', undefined, to), o)
+    if ((await this.#host.awaitOrUnknown(query, o)) !== 'waiting' || !this.holds) return 'refused'
+    const left = await this.#host.awaitOrUnknown(this.end('transferred', undefined, to), o)
     if (left === 'unknown') return 'unknown'
     // `was-not-holder` here means that the successor has left in the meantime, so the election is free.
     return left === 'left' ? 'done' : 'refused'
@@ -255,7 +255,7 @@ export class ManagedCandidacy implements Candidacy {
     }
     const updated = Promise.resolve(this.#updating).then(update)
     this.#updating = updated.catch(() => undefined)
-    return this.#host.answer(updated, o)
+    return this.#host.awaitOrUnknown(updated, o)
   }
 
   // ---- the end --------------------------------------------------------------------------------------------------
@@ -298,7 +298,7 @@ export class ManagedCandidacy implements Candidacy {
     if (this.#acquiring === undefined) return answer('was-not-holder')
     // Wait for a pending `acquire`, so that a win in flight is released too.
     await (driver.releaseCancels === true ? undefined : this.#acquiring)
-    if (this.#updating !== undefined) await this.#host.answer(this.#updating, {})
+    if (this.#updating !== undefined) await this.#host.awaitOrUnknown(this.#updating, {})
     const isNewFailure = newFailures(this.#host.clock)
     for (let tries = 1; !over.aborted; tries++) {
       try {

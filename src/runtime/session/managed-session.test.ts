@@ -252,7 +252,7 @@ describe('closing', () => {
 
 it('refuses a second candidacy in the same election, which would share the lease of the first', async () => {
   const { clock, session, heard, enter } = alone({})
-  session.keep({ capabilities, candidateId: 'me' })
+  session.setEntryRules({ capabilities, candidateId: 'me' })
   enter('e')
   enter('e')
   await clock.advanceAsync(0)

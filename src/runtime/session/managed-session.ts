@@ -131,7 +131,7 @@ export class ManagedSession implements Session {
   }
 
   /** From now on `enter` refuses requests that break these rules. */
-  keep(rules: EntryRules): void {
+  setEntryRules(rules: EntryRules): void {
     this.#rules = rules
   }
 
@@ -179,7 +179,7 @@ export class ManagedSession implements Session {
       for (const candidacy of this.#candidacies.values()) candidacy.renewed(renewal)
     const unproven = [...this.#unproven]
     this.#unproven.clear()
-    for (const candidacy of unproven) candidacy.proven()
+    for (const candidacy of unproven) candidacy.tryConfirmWin()
     if (this.#unproven.size === 0) this.#lateSince = undefined
     else if (this.#driver.renew !== undefined) this.#renewedLate(renewal)
   }
@@ -261,7 +261,7 @@ export class ManagedSession implements Session {
       },
       ended: (candidacy, released) => this.#forget(candidacy, released),
       pause: (tries) => pauseAtMost(env.clock, retryDelayMs(env.random, tries), this.#over.signal),
-      answer: (promise, o) => this.#answer(promise, o),
+      awaitOrUnknown: (promise, o) => this.#answer(promise, o),
       abandon: (cause) => this.#abandon(cause),
       report: (during, error, activity) => env.report({ during, error, ...(activity && { activity }) }),
     }

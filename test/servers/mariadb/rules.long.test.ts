@@ -51,5 +51,5 @@ it('a former primary gives away no vacant election, and changes no other row or 
     await write().catch(() => undefined)
   await operator.query('SET GLOBAL read_only = 0')
   expect(await rows()).toEqual(before)
-  expect((await (await sessionIn(table, 'c', { id: 'c-2' })).view()).own?.id).toBe('c-2')
+  expect((await (await sessionIn(table, 'c', { id: 'c-2' })).view()).candidateSession?.id).toBe('c-2')
 })

@@ -43,11 +43,12 @@ export class Holes {
       // The driver drops an answer that it has stopped waiting for.
       if (operation !== 'sync' || answer === undefined || clock.trueMs() - sentAtMs > this.#leaseMs / 4)
         return
-      const { isRenewed, own, nowUs, rows } = answer as View
+      const { isRenewed, candidateSession, nowUs, rows } = answer as View
       for (const { name, token } of rows) tokens.set(name, token)
       this.#readAtMs.set(process, atMs)
       if (isRenewed) this.#renewedAtMs.set(process, atMs)
-      else if (own !== null && own.expiresAtUs <= nowUs) this.#renewedAtMs.delete(process)
+      else if (candidateSession !== null && candidateSession.expiresAtUs <= nowUs)
+        this.#renewedAtMs.delete(process)
     }
   }
 

@@ -95,8 +95,8 @@ export class Judge {
   /** Unless data was lost, the store holds the lease of every valid leader. That fails long before two leaders overlap. */
   checkStore(): void {
     for (const name of this.#hasLostData ? [] : this.#terms.keys()) {
-      const { token, lease } = this.#server.read(name)
-      const isLive = lease !== null && lease.expiresAtUs >= this.#server.nowUs
+      const { token, sessionRow } = this.#server.read(name)
+      const isLive = sessionRow !== null && sessionRow.expiresAtUs >= this.#server.nowUs
       for (const { leadership, process } of this.#valid(name))
         if (!isLive || token !== leadership.token)
           this.#violated(`${process.id} leads ${name} without a lease in the store`)

@@ -116,7 +116,7 @@ export class ModelProcess {
     const { listeners, hasNotifications } = this.#server
     const hear = (notification: string): void => this.#arrive(1, () => notifier.received(notification))
     this.#notifier = notifier
-    notifier.arrive = hasNotifications
+    notifier.isReceiving = hasNotifications
     if (hasNotifications) listeners.add(hear)
     const table = modelTable(this.#server, (operation, apply) => this.#send(operation, apply))
     return { ...table, ...adapt?.(table, env), close: async () => void listeners.delete(hear) }

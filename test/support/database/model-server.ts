@@ -1,7 +1,7 @@
 import type { NamedRow, SessionRow } from '../../../src/backends/database/election-table.ts'
 import type { ManualClock } from '../../../src/testing/manual-clock.ts'
 
-export type StoredRow = Omit<NamedRow, 'lease'>
+export type StoredRow = Omit<NamedRow, 'sessionRow'>
 
 export interface ServerKind {
   /** @default true */
@@ -71,7 +71,7 @@ export class ModelServer {
   read(name: string): NamedRow {
     const row = this.rows.get(name) ?? { name, token: 0n, session: null, holder: null, metadata: null }
     const session = this.sessions.get(row.holder ?? '')
-    return { lease: session?.id === row.session ? session : null, ...row }
+    return { sessionRow: session?.id === row.session ? session : null, ...row }
   }
 
   announce(token: bigint | '-', by: string, name: string): void {

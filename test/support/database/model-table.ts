@@ -20,7 +20,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
   const bid = ({ id, candidateId: holder }: SessionIdentity, bids: readonly Bid[]): void => {
     for (const { name, token, above, metadata, exclusivity } of bids) {
       const row = server.read(name)
-      if (locked.has(name) || row.token !== token || row.lease !== null) continue
+      if (locked.has(name) || row.token !== token || row.sessionRow !== null) continue
       server.write(rows, name, { name, token: tokenAbove(above), session: id, holder, metadata, exclusivity })
       server.announce('-', id, name)
     }
@@ -48,7 +48,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
       clockId,
       longest,
       isRenewed,
-      own: sessions.get(holder) ?? null,
+      candidateSession: sessions.get(holder) ?? null,
       rows: found,
     }
   }
@@ -81,7 +81,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
         releases.flatMap(({ name, token: seen, successor }) => {
           if (locked.has(name)) return []
           const row = server.read(name)
-          if (row.token !== seen || (row.session !== session && row.lease !== null)) return []
+          if (row.token !== seen || (row.session !== session && row.sessionRow !== null)) return []
           const token = tokenAbove(seen)
           server.write(rows, name, { name, token, session: null, holder: successor, metadata: null })
           server.announce(successor === null ? token : '-', session, name)
@@ -129,7 +129,7 @@ export function modelTable(server: ModelServer, send: Transport): ElectionTable 
         const dead = [...sessions].filter(
           ([, { expiresAtUs, leaseMs }]) => expiresAtUs + leaseMs * 1000 < beforeUs,
         )
-        if (server.timeFrom !== undefined) return dead.map(([holder, lease]) => ({ holder, lease }))
+        if (server.timeFrom !== undefined) return dead.map(([holder, sessionRow]) => ({ holder, sessionRow }))
         for (const [candidateId] of dead) server.write(sessions, candidateId, undefined)
         return undefined
       }),

@@ -70,7 +70,7 @@ export class Stage {
       const rows = operation === 'sync' ? ((answer as View | undefined)?.rows ?? []) : []
       // Renewals read all elections of the process, and do not count.
       const [row, ...others] = rows.filter((each) => isElection(each.name))
-      if (row?.name !== name || row.lease !== null || others.length > 0) return
+      if (row?.name !== name || row.sessionRow !== null || others.length > 0) return
       if (++reads === (givesUp === 'during its bid' ? 1 : 2)) clock.setTimer(0.5, () => stop.abort())
     }
     const won = (leadership: Leadership) => Promise.all([this.#lead(actor, leadership), leadership.resign()])

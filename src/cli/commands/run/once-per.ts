@@ -126,7 +126,7 @@ export class OncePer {
       return { code: exitCode.internal, whose: 'mandate', why: 'the run was interrupted' }
     this.#token = token
     try {
-      const found = await this.#record.open(this.#limit())
+      const found = await this.#record.readForUpdate(this.#limit())
       const skipping = this.#skipping(found)
       if (skipping !== undefined) return skipping
       const start = {

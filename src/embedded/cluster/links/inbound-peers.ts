@@ -135,7 +135,7 @@ export class InboundPeers<ToPeer> {
     }
     this.#starts.asked(from, hello.seen)
     const isNew = membership?.isNew(from, hello) === true
-    const wasBlank = membership?.founding === null
+    const wasBlank = membership?.generation === null
     if (membership?.letsReplace(from, hello, this.#known(from)) === true) {
       // The peer takes part once enough members have given this answer, and then connects again.
       connection.send(this.welcome(from, true))
@@ -170,7 +170,7 @@ export class InboundPeers<ToPeer> {
    */
   #isNewOfOtherGeneration({ from, run, membership }: PeerHello): boolean {
     const other = membership?.founding?.id
-    if (other === undefined || other === this.#options.membership?.founding?.id) return false
+    if (other === undefined || other === this.#options.membership?.generation?.id) return false
     if (this.#otherRuns.get(from) === run || this.#known(from).isLive) return false
     this.#otherRuns.set(from, run)
     return true

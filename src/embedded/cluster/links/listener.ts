@@ -31,7 +31,7 @@ export interface ListenerEvents {
    * Answers discovery requests. If absent, the requesting replica is served as a client, from which it learns that this
    * peer has a fixed list.
    */
-  readonly asked?: DiscoveryHandler | undefined
+  readonly onDiscoveryRequest?: DiscoveryHandler | undefined
   /** Called when an operator declares that the missing peers of a fixed list will never return. */
   recover?(): void
   /** A peer of another cluster has dialled this one. */
@@ -103,8 +103,12 @@ export class PeerListener {
           if (greeting.rival !== undefined && mayActAs(identity, 'peer')) events.rival?.(greeting.rival)
         } else if (greeting.is === 'client' && isOrder(greeting.question) && !mayActAs(identity, 'operator'))
           error = forbidden('operator')
-        else if (greeting.is === 'client' && greeting.question !== undefined && events.asked !== undefined) {
-          connection.send(answerOf(events.asked(greeting.question, identity)))
+        else if (
+          greeting.is === 'client' &&
+          greeting.question !== undefined &&
+          events.onDiscoveryRequest !== undefined
+        ) {
+          connection.send(answerOf(events.onDiscoveryRequest(greeting.question, identity)))
           return connection.end()
         } else if (greeting.is === 'client') {
           if (greeting.question?.recover === true) events.recover?.()

@@ -25,7 +25,7 @@ const DEFAULT_MAX_CLIENTS = 10_000
 
 export interface PeerTransportOptions extends InboundPeersOptions {
   /** Answers the discovery requests of other replicas. Not set if the list of peers is fixed. */
-  readonly asked?: DiscoveryHandler | undefined
+  readonly onDiscoveryRequest?: DiscoveryHandler | undefined
   /** Whether this other id may be that of our cluster, whose list of peers has grown. */
   readonly mayBeOwn?: ((cluster: string) => boolean) | undefined
   /** Called when this peer has no data, and such a cluster runs. */
@@ -111,14 +111,14 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
         },
         isOpen: options.discovery !== undefined,
         wasPeer: (id) => this.#peers.wasLetIn(id),
-        isMember: () => options.membership?.founding !== null,
+        isMember: () => options.membership?.generation !== null,
         isBehind: (advertised) => options.membership?.isBehind(advertised) === true,
       },
       clock,
       events: {
         peer: (hello, connection) => this.#peers.accept(hello, connection),
         client: (connection, role) => this.#clients.accept(connection, role),
-        asked: options.asked,
+        onDiscoveryRequest: options.onDiscoveryRequest,
         recover: () => options.membership?.recover(),
         rival: (rival) => this.#met(rival),
         turnedAway: (remote, error) => {
@@ -252,7 +252,7 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
           if (error?.details?.['isUnlisted'] === true) this.#met({ id: peer, hasData: false })
           if (this.#isBootstrapping(error)) return
           const { membership, mayBeOwn, foundOwn } = this.#options
-          if (running !== undefined && membership?.founding === null && mayBeOwn?.(running) === true)
+          if (running !== undefined && membership?.generation === null && mayBeOwn?.(running) === true)
             return foundOwn?.(running)
           this.#failures.report(
             `connection to ${peer}`,
@@ -265,13 +265,13 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
 
   #met(rival: Rival): void {
     // Replicas with `discover` agree on their cluster before they begin it.
-    if (this.#options.asked === undefined) this.#options.membership?.blank.metRival(rival)
+    if (this.#options.onDiscoveryRequest === undefined) this.#options.membership?.blank.metRival(rival)
   }
 
   /** While one of two peers is blank, they disconnect after each handshake. That is not a failure. */
   #isBootstrapping(error: ErrorReply | undefined): boolean {
     return error === undefined
-      ? this.#options.membership?.founding === null
+      ? this.#options.membership?.generation === null
       : error.code === 'BACKEND_UNAVAILABLE'
   }
 

@@ -39,7 +39,7 @@ export interface EnginePeerOptions<Request, Reply, Record extends object> {
   readonly clock: Clock
   readonly storage: Storage<LogRecord>
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: BootstrapOptions | undefined
+  readonly bootstrap?: BootstrapOptions | undefined
   /** Called when the storage is open, because the handshake needs the recovered identity. */
   readonly transport: (identity: PeerIdentity) => EngineTransport<Request, Reply>
   report(failure: { readonly during: string; readonly error: unknown }): void

@@ -310,6 +310,6 @@ export class BlankMembership {
     const tokenFloor = Math.max(...blank.map(([, { highestToken }]) => highestToken + 1))
     this.#proposal = { id: random.id(), tokenFloor, members }
     if (first.length === 1) this.#join(this.#proposal, false)
-    else this.#events.show()
+    else this.#events.advertise()
   }
 }

@@ -26,7 +26,7 @@ export interface MembershipOptions extends BootstrapOptions {
   readonly peers: readonly PeerId[]
   readonly storageId: string
   /** Null if the peer has no data. */
-  readonly founding: ClusterGeneration | null
+  readonly generation: ClusterGeneration | null
   /** The leaderships of the cluster that this process has just left. */
   readonly left: LeftCluster | null
   readonly clock: Clock
@@ -36,7 +36,7 @@ export interface MembershipEvents {
   /** Write the generation to the disk, and then call `joined`. */
   join(generation: ClusterGeneration, replaces: boolean): void
   /** Advertise the changed membership to the other peers at once. */
-  show(): void
+  advertise(): void
   /** Forget everything, and begin as a peer without data. */
   reinitialize(reason: string): void
   /** The leaderships in the cluster of a member. */

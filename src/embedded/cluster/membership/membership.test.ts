@@ -39,7 +39,7 @@ class List {
       {
         self,
         storageId,
-        founding: null,
+        generation: null,
         left: null,
         leaseMs,
         bounds,
@@ -50,7 +50,7 @@ class List {
       },
       {
         join: (generation) => peer.joined(generation),
-        show: () => undefined,
+        advertise: () => undefined,
         meet: (others) => {
           if (options.peers !== undefined)
             peers.push(...Object.keys(others).filter((id) => !peers.includes(id)))
@@ -80,7 +80,7 @@ class List {
   }
 
   generationsOf(...ids: readonly string[]): (string | undefined)[] {
-    return ids.map((id) => this.peers.get(id)?.founding?.id)
+    return ids.map((id) => this.peers.get(id)?.generation?.id)
   }
 
   shownBy(who: string): Parameters<Membership['met']>[1] {
@@ -103,10 +103,10 @@ describe('Membership', () => {
     const list = new List('a')
     const a = list.start('a')
     a.blank.bootstrap()
-    expect(a.founding).toBeNull()
+    expect(a.generation).toBeNull()
     list.clock.advance(aLease)
     a.blank.bootstrap()
-    expect(a.founding).toMatchObject({ members: { a: list.storages.get('a') } })
+    expect(a.generation).toMatchObject({ members: { a: list.storages.get('a') } })
   })
 
   it('does not bootstrap before other members had time to dial it, however short its lease is', () => {
@@ -115,17 +115,17 @@ describe('Membership', () => {
     // The longest pause of a link.
     list.clock.advance(500)
     a.blank.bootstrap()
-    expect(a.founding).toBeNull()
+    expect(a.generation).toBeNull()
     list.clock.advance(100)
     a.blank.bootstrap()
-    expect(a.founding).not.toBeNull()
+    expect(a.generation).not.toBeNull()
   })
 
   it.each([[['a']], [['a', 'b']]])(
     'original peers %j that lost their data join a member that is missing from their list, instead of bootstrapping',
     (first) => {
       const list = new List(...first, 'd')
-      list.start('d', { founding: { id: 'f', tokenFloor: 0, members: {} } })
+      list.start('d', { generation: { id: 'f', tokenFloor: 0, members: {} } })
       for (const id of first) {
         const how = { known: undefined, isLive: false, letsIn: false }
         list.start(id, { peers: first, firstPeers: first }).met('d', list.shownBy('d'), how)
@@ -149,7 +149,7 @@ describe('Membership', () => {
     const [first, ...others] = list.generationsOf('a', 'b', 'c')
     expect(first).toBeTypeOf('string')
     expect(others).toEqual([first, first])
-    expect(list.peers.get('b')?.founding?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
+    expect(list.peers.get('b')?.generation?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
   })
 
   it('counts tokens from the latest clock of its founders, because one clock may be at 1970', () => {
@@ -160,7 +160,7 @@ describe('Membership', () => {
     for (const id of ['b', 'c']) list.start(id)
     list.clock.advance(aLease)
     list.meet('a', 'b', 'c')
-    expect(list.peers.get('a')?.founding?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
+    expect(list.peers.get('a')?.generation?.tokenFloor).toBe(Math.floor(list.clock.wallMs()) * 1000)
   })
 
   it('begins within a day, and with tokens left, whatever an impostor claims in the name of a peer', () => {
@@ -174,7 +174,7 @@ describe('Membership', () => {
     list.clock.advance(25 * 3_600_000)
     list.meet('a', 'b', 'c')
     expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
-    expect(list.peers.get('b')?.founding?.tokenFloor).toBe(highestStart + 1)
+    expect(list.peers.get('b')?.generation?.tokenFloor).toBe(highestStart + 1)
   })
 
   it('waits for the lease of its own sessions only while a peer is missing', () => {
@@ -200,10 +200,10 @@ describe('Membership', () => {
     a.blank.foundLease(60_000)
     list.clock.advance(59_000)
     a.blank.bootstrap()
-    expect(a.founding).toBeNull()
+    expect(a.generation).toBeNull()
     list.clock.advance(2000)
     a.blank.bootstrap()
-    expect(a.founding).not.toBeNull()
+    expect(a.generation).not.toBeNull()
   })
 
   it('two of three wait for a lease, and the third one joins them', () => {
@@ -307,8 +307,8 @@ describe('Membership', () => {
   it('does not count a replaced directory before it gives up missing peers', () => {
     const list = new List('a', 'b', 'c')
     const generation = { id: 'first', tokenFloor: 1, members: {} }
-    const a = list.start('a', { founding: generation }, { isOutdated: (peer) => peer === 'b' })
-    list.start('b', { founding: generation })
+    const a = list.start('a', { generation }, { isOutdated: (peer) => peer === 'b' })
+    list.start('b', { generation })
     list.connected.add('b')
     list.meet('a', 'b')
     a.recover()
@@ -319,9 +319,7 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c', 'd', 'e')
     const generation = { id: 'first', tokenFloor: 1, members: {} }
     list.connected.add('b')
-    list
-      .start('a', { founding: generation }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) })
-      .recover()
+    list.start('a', { generation }, { configuration: () => ({ voters: ['a', 'b', 'c'] }) }).recover()
     expect(list.reinitialized).toEqual([])
   })
 
@@ -331,7 +329,7 @@ describe('Membership', () => {
     list.clock.advance(aLease)
     a?.recover()
     list.meet('a', 'b')
-    expect(a?.founding).not.toBeNull()
+    expect(a?.generation).not.toBeNull()
     a?.recover()
     expect(list.reinitialized).toEqual([])
     list.clock.advance(5000)
@@ -342,7 +340,7 @@ describe('Membership', () => {
   it('counts a peer again whose own directory is back after a start with an empty one', () => {
     const list = new List('a', 'b', 'c')
     const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    const a = list.start('a', { founding: generation }, { replaces: () => true })
+    const a = list.start('a', { generation }, { replaces: () => true })
     list.start('b')
     list.start('c')
     const how = { known: undefined, isLive: false, letsIn: false }
@@ -361,7 +359,7 @@ describe('Membership', () => {
     let configuration: Configuration = { voters: outgoing }
     const a = list.start(
       'a',
-      { founding: generation },
+      { generation },
       {
         replaces: () => true,
         remembersVoters: () => false,
@@ -380,14 +378,14 @@ describe('Membership', () => {
   it('a peer that has left admits nobody, and keeps its log when it meets peers without data', () => {
     const list = new List('a', 'b', 'c')
     const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    const a = list.start('a', { founding: generation }, { replaces: () => true, hasLeft: () => true })
+    const a = list.start('a', { generation }, { replaces: () => true, hasLeft: () => true })
     list.start('b')
     list.start('c')
     expect(a.letsReplace('b', list.shownBy('b'), { known: undefined, isLive: false })).toBe(false)
     list.meet('a', 'b', 'c')
     expect(list.reinitialized).toEqual([])
     const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1', b: 'b 1', c: 'c 1' } }
-    list.start('b', { founding: later })
+    list.start('b', { generation: later })
     list.dial('b', 'a')
     expect(list.reinitialized).toEqual(['a'])
   })
@@ -395,11 +393,7 @@ describe('Membership', () => {
   it('a peer without data says that it waits for a removed peer, and can be recovered once that has stopped', () => {
     const list = new List('a', 'b', 'c')
     const generation = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0', c: 'c 0' } }
-    list.start(
-      'a',
-      { founding: generation },
-      { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) },
-    )
+    list.start('a', { generation }, { hasLeft: () => true, movedPeers: () => ({ b: 'b:1', c: 'c:1' }) })
     const b = list.start('b')
     list.dial('a', 'b')
     expect([b.isShutOut, b.problem.reason]).toEqual([
@@ -411,7 +405,7 @@ describe('Membership', () => {
   })
 
   it('names the version of a peer that predates generations', () => {
-    const a = new List('a', 'b', 'c').start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
+    const a = new List('a', 'b', 'c').start('a', { generation: { id: 'first', tokenFloor: 1, members: {} } })
     expect(a.met('c', { storageId: 'c' }, { known: undefined, isLive: false, letsIn: false })).toMatch(
       /upgrade it$/,
     )
@@ -419,7 +413,7 @@ describe('Membership', () => {
 
   it('is behind a member of its generation that knows a later change, and not behind one that was removed', () => {
     const generation = { id: 'first', tokenFloor: 1, members: {} }
-    const a = new List('a').start('a', { founding: generation }, { changedAt: () => ({ term: 2, index: 9 }) })
+    const a = new List('a').start('a', { generation }, { changedAt: () => ({ term: 2, index: 9 }) })
     const isBehind = (term: number, index: number, id = generation.id): boolean =>
       a.isBehind({ ...a.advertised, founding: { ...generation, id }, changedAt: { term, index } })
     expect([isBehind(2, 10), isBehind(3, 8)]).toEqual([true, true])
@@ -433,8 +427,8 @@ describe('Membership', () => {
 
   it('members of two generations reinitialize if neither has a majority', () => {
     const list = new List('a', 'b', 'c')
-    list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
-    list.start('b', { founding: { id: 'second', tokenFloor: 1, members: {} } })
+    list.start('a', { generation: { id: 'first', tokenFloor: 1, members: {} } })
+    list.start('b', { generation: { id: 'second', tokenFloor: 1, members: {} } })
     const meetFor = (seconds: number): void => {
       for (let second = 0; second < seconds; second += 1) {
         list.meet('a', 'b')
@@ -481,11 +475,11 @@ describe('Membership', () => {
         bounds,
         clock: manualClock(),
         random: seededRandom(1),
-        founding: { id: 'f', tokenFloor: 0, members: { a: 'a1', b: 'b1' } },
+        generation: { id: 'f', tokenFloor: 0, members: { a: 'a1', b: 'b1' } },
       },
       {
         join: unexpected,
-        show: unexpected,
+        advertise: unexpected,
         reinitialize: unexpected,
         leaderships: unexpected,
         isConnected: () => true,
@@ -518,11 +512,11 @@ describe('Membership', () => {
         bounds,
         clock,
         random: seededRandom(1),
-        founding: { id: 'f', tokenFloor: 0, members: { a: 'a1', c: 'c1' } },
+        generation: { id: 'f', tokenFloor: 0, members: { a: 'a1', c: 'c1' } },
       },
       {
         join: unexpected,
-        show: unexpected,
+        advertise: unexpected,
         leaderships: unexpected,
         isConnected: () => false,
         replaces: () => true,
@@ -559,13 +553,13 @@ describe('Membership', () => {
     list.clock.advance(1)
     list.meet('a', 'b', 'c')
     expect(new Set(list.generationsOf('a', 'b', 'c')).size).toBe(1)
-    expect(list.peers.get('a')?.founding).toMatchObject({ tokenFloor: 2 ** 51 + 1 })
+    expect(list.peers.get('a')?.generation).toMatchObject({ tokenFloor: 2 ** 51 + 1 })
   })
 
   it('a cluster that was bootstrapped twice becomes one, and reports no lost data', () => {
     const list = new List('a', 'b', 'c')
-    list.start('a', { founding: { id: 'first', tokenFloor: 1, members: {} } })
-    for (const id of ['b', 'c']) list.start(id, { founding: { id: 'second', tokenFloor: 1, members: {} } })
+    list.start('a', { generation: { id: 'first', tokenFloor: 1, members: {} } })
+    for (const id of ['b', 'c']) list.start(id, { generation: { id: 'second', tokenFloor: 1, members: {} } })
     list.meet('a', 'b', 'c')
     expect(new Set(list.reinitialized)).toEqual(new Set(['a']))
     expect([...list.reasons]).toEqual([expect.stringContaining('a slow first start can bootstrap it twice')])
@@ -580,8 +574,8 @@ describe('Membership', () => {
     (_, earlier) => {
       const list = new List('a', 'b', 'c')
       const later = { id: 'later', tokenFloor: 9, members: { a: 'a 1' } }
-      list.start('a', { founding: later, storageId: 'a 1' })
-      for (const id of ['b', 'c']) list.start(id, { founding: earlier, storageId: `${id} 0` })
+      list.start('a', { generation: later, storageId: 'a 1' })
+      for (const id of ['b', 'c']) list.start(id, { generation: earlier, storageId: `${id} 0` })
       for (const id of ['b', 'c']) list.dial(id, 'a')
       expect(list.reinitialized).toEqual([])
       for (const id of ['b', 'c']) list.dial('a', id)
@@ -600,9 +594,9 @@ describe('Membership', () => {
     (outdated, reinitialized) => {
       const list = new List('a', 'b', 'c')
       const generation = { id: 'first', tokenFloor: 1, members: {} }
-      const a = list.start('a', { founding: generation }, { isOutdated: (peer) => outdated.includes(peer) })
+      const a = list.start('a', { generation }, { isOutdated: (peer) => outdated.includes(peer) })
       for (const id of ['b', 'c']) {
-        list.start(id, { founding: generation })
+        list.start(id, { generation })
         list.connected.add(id)
       }
       list.meet('a', 'b', 'c')
@@ -617,9 +611,9 @@ describe('Membership', () => {
   it('a later generation that names the same directories does not end the cluster with the majority', () => {
     const list = new List('a', 'b', 'c')
     const first = { id: 'first', tokenFloor: 1, members: { a: 'a 0', b: 'b 0' } }
-    for (const id of ['a', 'b']) list.start(id, { founding: first, storageId: `${id} 0` })
+    for (const id of ['a', 'b']) list.start(id, { generation: first, storageId: `${id} 0` })
     const generation = { id: 'second', tokenFloor: 9, members: { a: 'a 0', c: 'c 0' } }
-    list.start('c', { founding: generation, storageId: 'c 0' })
+    list.start('c', { generation, storageId: 'c 0' })
     list.meet('a', 'b', 'c')
     expect(new Set(list.reinitialized)).toEqual(new Set(['c']))
   })
@@ -636,7 +630,7 @@ describe('Membership', () => {
     expect(list.generationsOf('a', 'b')).toEqual([undefined, undefined])
     expect(list.peers.get('a')?.blank.problem.reason).toContain('version 0.1.0 can prevent that: upgrade it')
     // The old peer has admitted both, and so has another member.
-    list.start('b', { founding: originalGeneration })
+    list.start('b', { generation: originalGeneration })
     list.peers.get('a')?.met('c', { storageId: 'old' }, { ...old, letsIn: true })
     list.dial('a', 'b')
     expect(list.generationsOf('a')).toEqual([''])
@@ -654,7 +648,7 @@ describe('Membership', () => {
     const list = new List('a', 'b', 'c')
     const generation = { id: 'f', tokenFloor: 0, members: {} }
     for (const id of ['a', 'b']) list.start(id)
-    list.start('c', { founding: generation })
+    list.start('c', { generation })
     const advertised = list.shownBy('c')
     const moved = { ...advertised.membership!, peers: { c: 'c', d: 'd', e: 'e' } }
     const seeMember = (id: string): void =>
@@ -736,7 +730,7 @@ describe('Membership', () => {
 
   it('a rival does not hold up a peer that has met a member of its own cluster', () => {
     const list = new List('a', 'b', 'c')
-    list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
+    list.start('a', { generation: { id: 'f', tokenFloor: 0, members: {} } })
     const { blank } = list.start('b')
     blank.metRival({ id: 'x', hasData: false })
     expect(blank.hasRival).toBe(true)
@@ -746,7 +740,7 @@ describe('Membership', () => {
 
   it('a peer whose list is not the original one joins a cluster with a single member', () => {
     const list = new List('a', 'b', 'c')
-    list.start('a', { founding: { id: 'f', tokenFloor: 0, members: {} } })
+    list.start('a', { generation: { id: 'f', tokenFloor: 0, members: {} } })
     for (const id of ['b', 'c']) list.start(id, { firstPeers: [] })
     expect(list.peers.get('b')?.problem.reason).toContain('bootstrap a new cluster')
     list.meet('a', 'b', 'c')

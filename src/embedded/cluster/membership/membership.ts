@@ -50,7 +50,7 @@ export class Membership {
   #recoveredAt = -Infinity
 
   constructor(options: MembershipOptions, events: MembershipEvents) {
-    const { clock, founding: generation } = options
+    const { clock, generation } = options
     this.#options = options
     this.#events = events
     this.#since = clock.monotonicMs()
@@ -60,7 +60,7 @@ export class Membership {
   }
 
   /** Null if this peer has no data. */
-  get founding(): ClusterGeneration | null {
+  get generation(): ClusterGeneration | null {
     return this.#generation
   }
 

@@ -61,7 +61,7 @@ class Walk {
   #start(self: string, generation: ClusterGeneration | null): void {
     const storageId = generation?.members[self] ?? `${self} ${this.#random.id()}`
     const counted = (peer: string): string | undefined =>
-      this.#clusters.get(membership.founding?.id ?? '')?.get(peer)
+      this.#clusters.get(membership.generation?.id ?? '')?.get(peer)
     const hasChanged = (): boolean => peer.voters.length !== first.length
     const peers = this.#lists.get(self) ?? []
     /** Another cluster ran already. This peer is silent until the log names its directory. */
@@ -72,7 +72,7 @@ class Walk {
         peers,
         firstPeers: first,
         storageId,
-        founding: generation,
+        generation,
         left: null,
         leaseMs: LEASE_MS,
         bounds: { maxClockDrift: 0.001, tickMs: 1 },
@@ -87,12 +87,12 @@ class Walk {
           if (!this.#clusters.has(joined.id)) this.#clusters.set(joined.id, new Map(founders))
           if (!replaces) expect(first).toContain(self)
         },
-        show: () => undefined,
+        advertise: () => undefined,
         meet: (others) => void peers.push(...Object.keys(others).filter((id) => !peers.includes(id))),
         reinitialize: () => void (peer.startsOver = true),
         leaderships: () => ({ highestToken: 1, longestLeaseMs: LEASE_MS }),
         isConnected: (id) =>
-          this.#peers.get(id)?.membership.founding?.id === membership.founding?.id &&
+          this.#peers.get(id)?.membership.generation?.id === membership.generation?.id &&
           (this.#isCalm || this.#random.next() < 0.5),
         configuration: () => ({ voters: peer.voters }),
         movedPeers: () => (hasChanged() ? Object.fromEntries(peer.voters.map((id) => [id, id])) : undefined),
@@ -140,7 +140,7 @@ class Walk {
     const [dialling, answering] = [from, to].map((id) => this.#peers.get(id) as Peer) as [Peer, Peer]
     if (from === to || this.#island.includes(from) !== this.#island.includes(to)) return
     const known = [...(this.#lists.get(to) ?? []), ...answering.voters]
-    const tellsBlank = answering.membership.founding === null && dialling.membership.founding !== null
+    const tellsBlank = answering.membership.generation === null && dialling.membership.generation !== null
     if (!known.includes(from) && !tellsBlank) return dialling.membership.blank.refused()
     const shownBy = ({ storageId, membership: { advertised } }: Peer) => ({
       storageId,
@@ -166,7 +166,7 @@ class Walk {
   #follow(id: string): void {
     const peer = this.#peers.get(id) as Peer
     if (peer.startsOver) return this.#start(id, null)
-    const cluster = peer.membership.founding?.id
+    const cluster = peer.membership.generation?.id
     const voters = this.#clusters.get(cluster ?? '')
     if (voters === undefined) return
     if (!this.#canElect(cluster ?? '', id)) {
@@ -176,7 +176,9 @@ class Walk {
     }
     voters.set(id, peer.storageId)
     // A majority has it in its log.
-    const members = [...this.#peers.values()].filter(({ membership }) => membership.founding?.id === cluster)
+    const members = [...this.#peers.values()].filter(
+      ({ membership }) => membership.generation?.id === cluster,
+    )
     const informed = members.slice(0, Math.max(majoritySize(voters.size), this.#random.next() * 6))
     for (const member of [peer, ...informed]) member.voters = this.#votersOf(cluster ?? '')
   }
@@ -185,7 +187,7 @@ class Walk {
   #canElect(cluster: string, without?: string): boolean {
     const present = [...(this.#clusters.get(cluster) ?? [])].filter(([id, storageId]) => {
       const peer = this.#peers.get(id)
-      return peer?.storageId === storageId && peer.membership.founding?.id === cluster && id !== without
+      return peer?.storageId === storageId && peer.membership.generation?.id === cluster && id !== without
     })
     return present.length >= majoritySize(this.#votersOf(cluster).length)
   }

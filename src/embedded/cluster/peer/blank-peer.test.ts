@@ -22,14 +22,14 @@ it.each([
       self: 'a',
       peers: ['a', 'b', 'c'],
       storageId: 'disk',
-      founding: null,
+      generation: null,
       left: null,
       leaseMs: 1000,
       bounds: { maxClockDrift: 0.001, tickMs: 1 },
       clock: manualClock(),
       random: seededRandom(1),
     },
-    { join: unused, show: unused, reinitialize: unused, leaderships: unused, isConnected: unused },
+    { join: unused, advertise: unused, reinitialize: unused, leaderships: unused, isConnected: unused },
   )
   answerOfBlank({ host: null, send: unused }, message, membership, undefined)
   expect(membership.advertised.longestLeaseMs).toBe(waitsFor)

@@ -106,7 +106,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
       diskFailed: (error) => this.#fail('writing the log', error),
     })
     runtime.membership?.blank.expectLease(this.#expectedLeaseMs)
-    const generation = runtime.membership === undefined ? originalGeneration : runtime.membership.founding
+    const generation = runtime.membership === undefined ? originalGeneration : runtime.membership.generation
     if (generation !== null) this.#takePart(runtime, generation)
     return runtime
   }
@@ -141,7 +141,7 @@ export class EmbeddedPeer<ToPeer, FromHolder, ToHolder> {
   /** Waits until this blank peer is ready to bootstrap a cluster, and then reconnects to advertise that immediately. */
   #bootstrapWhenReady(wasReady = false): void {
     const { membership, timers, transport } = this.#runtime
-    if (membership === undefined || membership.founding !== null) return
+    if (membership === undefined || membership.generation !== null) return
     const { readyInMs } = membership.blank
     if (readyInMs > 0)
       return timers.set('ready', Math.min(readyInMs, CHECK_MS), () => this.#bootstrapWhenReady())

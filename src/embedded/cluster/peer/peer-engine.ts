@@ -175,7 +175,7 @@ export interface HostOptions<ToPeer, FromHolder, ToHolder> {
   readonly version: string
   readonly clock: Clock
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: BootstrapOptions | undefined
+  readonly bootstrap?: BootstrapOptions | undefined
   /** The peers that the status shows. @default all */
   readonly gateways?: Readonly<Record<PeerId, string>> | undefined
   /** This peer joins a running cluster, and takes no part until the log has admitted it. @default false */

@@ -52,7 +52,7 @@ export interface PeerOptions {
   readonly random: Random
   readonly storage: Storage<LogRecord>
   /** If absent, a peer without data takes part immediately. */
-  readonly founding?: BootstrapOptions | undefined
+  readonly bootstrap?: BootstrapOptions | undefined
   /** As in `HostOptions`. */
   readonly joins?: boolean | undefined
   replaced?(reason: string): void

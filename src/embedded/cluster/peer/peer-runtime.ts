@@ -51,7 +51,7 @@ export function startRuntime<ToPeer, FromHolder, ToHolder>(
   left: LeftCluster | null,
   events: RuntimeEvents<ToPeer, FromHolder, ToHolder>,
 ): PeerRuntime<ToPeer, FromHolder, ToHolder> {
-  const { self, clock, storage, founding: bootstrap, peers } = options
+  const { self, clock, storage, bootstrap, peers } = options
   const { incarnation, records, storageId, blank } = recovered
   const { engine } = events
   // Restore the listed peers, because the old log may have dropped some that are members now.
@@ -77,11 +77,11 @@ export function startRuntime<ToPeer, FromHolder, ToHolder>(
         get peers() {
           return Object.keys(peers)
         },
-        founding: blank === true ? null : written,
+        generation: blank === true ? null : written,
       },
       {
         join: events.join,
-        show: () => enqueue(() => runtime.transport.reconnect?.()),
+        advertise: () => enqueue(() => runtime.transport.reconnect?.()),
         reinitialize: (reason) => enqueue(() => events.reinitialize(reason)),
         leaderships: () => engine()?.leaderships?.() ?? { highestToken: 0, longestLeaseMs: 0 },
         isConnected: (peer) => contacts.isUp(peer) && runtime.transport.problem(peer) === undefined,

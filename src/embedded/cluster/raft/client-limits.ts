@@ -6,7 +6,7 @@ import type { PeerOptions } from '../peer/peer-options.ts'
 /** Returns the reply that refuses a client's message, or undefined if the message is allowed. */
 export function clientRefusal(
   message: HolderMessage,
-  { founding: bootstrap }: Pick<PeerOptions, 'founding'>,
+  { bootstrap }: Pick<PeerOptions, 'bootstrap'>,
   roster: { readonly leaseMaxMs: number } | undefined,
 ): GatewayMessage | undefined {
   if (message.type === 'open') {

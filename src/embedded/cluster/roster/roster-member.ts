@@ -102,7 +102,7 @@ export class RosterMember implements MemberStatus {
 
   /** The longest lease in force is the longest that a member asks for. */
   get leaseMaxMs(): number {
-    return Math.max(this.#deps.roster.wish().leaseMs, ...this.#replicas.map(({ leaseMs }) => leaseMs))
+    return Math.max(this.#deps.roster.settings().leaseMs, ...this.#replicas.map(({ leaseMs }) => leaseMs))
   }
 
   get isReleased(): boolean {
@@ -210,7 +210,7 @@ export class RosterMember implements MemberStatus {
   #announce(): void {
     const { self, peers } = this.#options
     const { host, raft, roster } = this.#deps
-    const settings = roster.wish()
+    const settings = roster.settings()
     const copied = this.#copy?.isDone === true ? this.#copy.handover : null
     if (copied === null && agrees(this.#entryOf(self), settings)) return
     const announcement = { wish: settings, copied, disk: host.storageId, isJoining: isJoining(raft.raft) }

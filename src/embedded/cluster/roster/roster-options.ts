@@ -10,7 +10,7 @@ export interface RosterOptions {
   readonly founders: readonly RosterEntry[]
   readonly book: AddressBook
   /** What this replica wants the roster to say about it. */
-  wish(): ReplicaSettings
+  settings(): ReplicaSettings
   /** Copies the memos of this peer. Resolves with true once a majority of `voters` has them. Never rejects. */
   copyMemos(voters: readonly PeerId[]): Promise<boolean>
   /** Called once, when the peer has read its log. */

@@ -70,7 +70,7 @@ export class EngineDriver<
           version,
           clock,
           report,
-          founding: bootstrap,
+          bootstrap,
         }))
     super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = engine.capabilities(options.timing)

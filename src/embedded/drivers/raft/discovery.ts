@@ -132,7 +132,7 @@ function localMember(
   { connector, tap }: DiscoveryEdges,
   env: BackendEnv,
 ): LocalMember {
-  const { replica, listener, asked } = process
+  const { replica, listener, onDiscoveryRequest } = process
   const { storageId, hasDisk, expect } = replica.advertised
   const self = peerIdOf(replica.advertised)
   const cluster = handshakeName(plan)
@@ -146,7 +146,7 @@ function localMember(
       expect: members.length,
       leaseMs: 0,
     })),
-    wish: () => ({
+    settings: () => ({
       storageId,
       hasDisk,
       expect,
@@ -170,7 +170,7 @@ function localMember(
         self,
         cluster,
         peers,
-        asked,
+        onDiscoveryRequest,
         heartbeatMs: settings.timing.heartbeatMs,
         listen: listener.address,
         connector: listener,

@@ -83,7 +83,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
             },
           }
     const start =
-      peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, founding: bootstrap }))
+      peer && (() => startPeer({ ...options, clock, ...peer, version, random, report, bootstrap }))
     super({ ...options, self: peer?.self, connectClient, flush, startPeer: start }, env)
     this.capabilities = raftCapabilities(options.timing)
     this.#options = options

@@ -30,7 +30,7 @@ export interface ReplicaProcess {
   readonly listener: LastingListener
   /** Where the others reach it: the address at which it has found itself, or else that of its listener. */
   address: string
-  readonly asked: DiscoveryHandler
+  readonly onDiscoveryRequest: DiscoveryHandler
   /** Answers the discovery requests of other replicas, until a cluster takes over the port. */
   listen(): Promise<void>
   /** `cluster` is the id used in handshakes. */
@@ -57,7 +57,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       hasDisk: folder !== undefined,
       save: (saved) => folder?.save(saved),
     })
-    const onRequest: DiscoveryHandler = ({ proposal, bootstrap, news, recover }, identity) => {
+    const onDiscoveryRequest: DiscoveryHandler = ({ proposal, bootstrap, news, recover }, identity) => {
       try {
         if (proposal !== null && mayActAs(identity, 'peer')) replica.offered(proposal)
         if (bootstrap) replica.bootstrap()
@@ -86,7 +86,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
       events: {
         peer: refuse,
         client: refuse,
-        asked: onRequest,
+        onDiscoveryRequest,
         turnedAway: (remote, { code, message }) => {
           if (lastReported === message || code === 'TIMEOUT' || code === 'BACKEND_UNAVAILABLE') return
           lastReported = message
@@ -99,7 +99,7 @@ export async function startReplica(options: ReplicaProcessOptions, env: BackendE
     return {
       replica,
       listener,
-      asked: onRequest,
+      onDiscoveryRequest,
       address: listener.address,
       listen: () => peerListener.start(),
       storageFor: (plan, name) => {
