@@ -50,10 +50,11 @@ export interface BackgroundFailure {
     | 'await-quorum'
     | 'release'
     | 'close-session'
-    | 'health-check'
   readonly error: unknown
   /** A function that you passed in threw the error, such as the work of `lead()`. */
   readonly fromCallback?: true
+  /** The candidate's health check has failed, and not the backend. */
+  readonly fromHealthCheck?: true
   /** The failure has permanently stopped this process's peer, a schedule or `election.start()`. */
   readonly stopped?: true
   /** Nothing has failed, but something looks like a mistake. It goes to the logger, not to `onBackgroundFailure`. */

@@ -271,7 +271,7 @@ export class HealthWatch {
     this.#hasJustFailed = failure !== undefined
     if (failure !== undefined) this.#cause = failure.error
     if (this.#state.is === 'down' && before !== 'down')
-      this.#env.report({ during: this.#during, activity: 'health-check', error: this.#cause })
+      this.#env.report({ during: this.#during, error: this.#cause, fromHealthCheck: true })
     for (const onChange of [...this.#changed]) onChange()
   }
 }

@@ -75,7 +75,7 @@ async function startService(
   let service: Service | undefined
   const backend = await backendFrom(description, {
     onBackgroundFailure: (failure) => {
-      if (failure.activity === 'health-check') return log.unhealthy(failure.error)
+      if (failure.fromHealthCheck === true) return log.unhealthy(failure.error)
       service?.backendFailed(failure)
       report(failure)
     },
