@@ -99,7 +99,9 @@ it("the reason leaves out the line break that ends a command's output", () => {
 it.each<[string, Partial<ListedJob>, number, string | null]>([
   ['a run an hour ahead', { outcome: 'succeeded' }, -HOUR, null],
   ['a run over an hour ahead', { outcome: 'succeeded' }, -HOUR - 1, 'future'],
-  ['a missed tick a day ahead', { outcome: 'missed', startedAt: null, dismissedAt: 0 }, -DAY, 'future'],
+  ['a missed tick a day ahead', { outcome: 'missed', startedAt: null }, -DAY, 'future'],
+  ['that tick after a dismissal', { outcome: 'missed', startedAt: null, dismissedAt: 0 }, -DAY, null],
+  ['a dismissed failure a day ahead', { ...failed, dismissedAt: 0 }, -DAY, 'future'],
   ['a late start of a past tick', { outcome: 'succeeded', tick: -DAY }, -DAY, null],
   ['a trigger a day ahead', { triggered: true, scheduled: { tick: -DAY, startedAt: -DAY } }, -DAY, null],
 ])('judges %s', (_, fields, nowMs, cause) => {

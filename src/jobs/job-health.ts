@@ -84,6 +84,8 @@ function whyHung(record: ListedJob, nowMs: number): string | undefined {
 
 /** `run()` may ask for a future tick on purpose, but only a wrong clock puts the start of its run there too. */
 function whyInFuture(record: ListedJob, nowMs: number): string | undefined {
+  // A missed tick has no start that would show a wrong clock, so an operator may dismiss it.
+  if (record.outcome === 'missed' && record.dismissedAt !== undefined) return undefined
   const { tick, startedAt } = record.scheduled ?? record
   if (tick === null || Math.min(tick, startedAt ?? tick) <= nowMs + SKEW_MAX_MS) return undefined
   return `has recorded a tick that is ${roughDuration(tick - nowMs)} ahead of this machine's clock, and runs no earlier one`
