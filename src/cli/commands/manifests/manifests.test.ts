@@ -16,6 +16,23 @@ const folders = {
   sidecar: { service: true, events: true, 'flow-schema': true, sidecar: true },
 }
 
+it("--library ignores the sidecar's variables", () => {
+  const env = { MANDATE_HEALTH_URL: 'http://127.0.0.1:8080', MANDATE_MANDATE_IMAGE: 'mandate:1' }
+  const context = {
+    flags: { library: true },
+    operands: ['billing'],
+    wrapped: [],
+    env,
+    cwd: '/',
+    inbox: undefined,
+  }
+  expect(planOf(context).shape).toBe('library')
+})
+
+it('an empty --health-url, as from an unset shell variable, means no check', () => {
+  expect(asked({ sidecar: true, healthUrl: '' })).toEqual(asked({ sidecar: true }))
+})
+
 describe('deploy/kubernetes', () => {
   it.each(Object.entries(folders))('%s is what the command prints', (folder, given) => {
     const flags = Object.fromEntries(

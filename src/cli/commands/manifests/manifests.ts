@@ -23,7 +23,15 @@ import { invalidOption } from '../../../input/invalid-option.ts'
 type Values = ValuesOf<typeof manifestSettings>
 
 /** These flags are often filled from a shell variable, which may be unset. */
-const DEFAULT_IF_EMPTY = ['image', 'mandate-image', 'namespace', 'command', 'replicas', 'preset']
+const DEFAULT_IF_EMPTY = [
+  'image',
+  'mandate-image',
+  'namespace',
+  'command',
+  'replicas',
+  'preset',
+  'health-url',
+]
 
 const SIDECAR_ONLY = ['mandate-image', 'health-url']
 
@@ -81,7 +89,7 @@ export function planOf(context: CommandContext): ManifestPlan {
     ...others,
     name,
     namespace: checkedNamespace(namespace),
-    shape: shapeOf(values, jobs.length > 0),
+    shape: shapeOf(values, context.flags, jobs.length > 0),
     jobs,
     image: checkedImage('image', image ?? `${name}:latest`),
     mandateImage: checkedImage('mandate-image', mandateImage ?? `mandate:${version}`),
@@ -90,8 +98,8 @@ export function planOf(context: CommandContext): ManifestPlan {
 }
 
 /** @throws INVALID_OPTIONS for a flag that has no meaning in the chosen shape */
-function shapeOf(values: Values, hasJobs: boolean): Shape {
-  const firstGiven = (...flags: readonly string[]) => flags.find((flag) => Reflect.get(values, flagKey(flag)))
+function shapeOf(values: Values, flags: CommandContext['flags'], hasJobs: boolean): Shape {
+  const firstGiven = (...names: readonly string[]) => names.find((name) => Reflect.get(values, flagKey(name)))
   if (hasJobs) {
     const conflict = firstGiven('library', 'sidecar', 'probes', 'service')
     if (conflict === undefined) return 'jobs'
@@ -102,7 +110,8 @@ function shapeOf(values: Values, hasJobs: boolean): Shape {
     )
   }
   if (!values.library) return values.sidecar ? 'sidecar' : 'run'
-  const conflict = firstGiven('sidecar', 'probes', ...SIDECAR_ONLY)
+  // The sidecar's variables may be exported for other commands, so only its flags are refused.
+  const conflict = firstGiven('sidecar', 'probes') ?? SIDECAR_ONLY.find((name) => flags[flagKey(name)])
   if (conflict === undefined) return 'library'
   const message = `--${conflict} cannot be used with --library, because those pods run only your program`
   throw new MandateError('INVALID_OPTIONS', message, { option: `--${conflict}` })
