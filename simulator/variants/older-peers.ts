@@ -45,7 +45,9 @@ export function makeHandshakeOlder(membership: Membership): void {
     letsReplace: () => false,
     isNew: () => false,
   }
-  Object.defineProperty(Object.assign(membership, older), 'shown', { value: undefined })
+  Object.defineProperty(Object.assign(membership, older), 'advertised' satisfies keyof Membership, {
+    value: undefined,
+  })
 }
 
 /** Messages between peers lose their newer fields in both directions. */
