@@ -330,7 +330,7 @@ describe('an outcome that could not be written', () => {
   })
 
   test('is known to the reports before the store shows it', () => {
-    const given = { record: started('tick', 'me'), ends, view: 'read' } as const
+    const given = { record: started('tick', 'me'), ends, freshness: 'read' } as const
     expect(openKind(decide(factsOf(given)).knownRecord)).toBeUndefined()
   })
 

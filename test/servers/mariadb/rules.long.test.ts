@@ -26,7 +26,7 @@ it('a former primary takes no renewal, win or memo, even from a user who is exem
     table.swap([{ name: 'memo', from: null, to: 'one' }], call),
   ])
   await operator.query('SET GLOBAL read_only = 0')
-  expect(await a.view(['job', 'memo'])).toMatchObject({ own: { expiresAtUs: expiry }, rows: [] })
+  expect(await a.view(['job', 'memo'])).toMatchObject({ candidateSession: { expiresAtUs: expiry }, rows: [] })
 })
 
 it('a former primary gives away no vacant election, and changes no other row or session', async () => {
