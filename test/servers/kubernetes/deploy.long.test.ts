@@ -113,7 +113,11 @@ describe('the manifests', () => {
     expect(await leader.ended).toBe(0)
     expect(await labels()).not.toHaveProperty('mandate.dev/leader')
     expect(leader.events('campaigning').filter(({ level }) => level !== 'info')).toEqual([])
-    const { body } = await server.call('GET', `/api/v1/namespaces/${namespace}/events`)
+    // The API server may write events of its own, such as one about the address of the Service.
+    const { body } = await server.call(
+      'GET',
+      `/api/v1/namespaces/${namespace}/events?fieldSelector=involvedObject.kind=Lease`,
+    )
     const { items } = body as {
       items: { message: string; reason: string; involvedObject: { kind: string } }[]
     }
