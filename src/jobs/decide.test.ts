@@ -66,9 +66,7 @@ function factsOf(given: Given): Facts {
   }
 }
 
-/**
- * A decision in words: what it reports, what it changes in the record, its step, and when it polls next, in seconds.
- */
+/** Summarizes a decision as text: its reports, its changes to the record, its step and its next poll, in seconds. */
 function summary(given: Given): string {
   const facts = factsOf(given)
   const { reports, step, pollAtMs } = decide(facts)

@@ -22,8 +22,8 @@ const YIELD_MS = 100
 /** Each renewal rereads this many of the session's elections, in rotation, because their rows may have been deleted. */
 const CHECKS_PER_RENEWAL = 50
 /**
- * Once `RENEW_WITH_READ` of its TTL has passed, a standby's session is renewed along with a read. After `RENEW_ALONE`,
- * it is renewed by a request of its own.
+ * A standby renews its session along with a read once a sixth of the TTL has passed. After a third, it sends a request
+ * just for the renewal.
  */
 const RENEW_WITH_READ = 1 / 6
 const RENEW_ALONE = 1 / 3

@@ -48,7 +48,7 @@ export interface InboundPeersOptions extends ProcessIdentity {
 export interface InboundPeersDeps<ToPeer> {
   readonly wire: Pick<Wire<ToPeer, never, never>, 'engine' | 'peers'>
   readonly failures: LinkFailures
-  /** Called when process `run` of the peer has connected, or has advertised a change. */
+  /** Called when a peer connects or advertises a change. `run` identifies its current process. */
   readonly seen: (peer: string, run: string) => void
   /** Undefined once this peer is closed. */
   readonly events: () => Pick<TransportEvents<ToPeer, never>, 'peerMessage'> | undefined
