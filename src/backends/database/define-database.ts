@@ -113,7 +113,7 @@ export function defineDatabase(
         env.report({ during: 'reading the URL of the database', error })
       const dataLoss = (shared ??= new DataLossTracker(env.clock, leaseMs))
       const notifier = new Notifier(env.clock)
-      const table = create({ env, notifier, leaseMs, connectMs, suspect: () => dataLoss.suspect() })
+      const table = create({ env, notifier, leaseMs, connectMs, suspect: () => dataLoss.suspectNextView() })
       return new DatabaseDriver({
         capabilities,
         table,

@@ -68,7 +68,7 @@ async function firstView(context: DatabaseContext, session: NewSession, o: Cance
     const { view } = await context.sync({ session, names: [DATA_LOSS_MARKER] }, call)
     if (view === undefined) throw sessionGone()
     if (!isAdopted && (await dataLoss.writeFirstMarker(view, table, call))) return undefined
-    dataLoss.saw(view)
+    dataLoss.checkForSigns(view)
     if (view.identity === null && !isAdopted) dataLoss.recordPossibleFailover()
     await dataLoss.warnOthers(table, call)
     return view

@@ -128,7 +128,7 @@ export class SessionCanary {
       const unconfirmedRenewal = this.#unanswered
       this.#unanswered = earlier
       if (view === undefined || !this.#learn(view, { unconfirmedRenewal, askedMs: forMs })) {
-        if (view === undefined) dataLoss.lostWrites({ reason: 'empty' })
+        if (view === undefined) dataLoss.recordLostWrites({ reason: 'empty' })
         this.#ended()
         break
       }
@@ -163,9 +163,9 @@ export class SessionCanary {
     })
     this.#view = view
     this.#seenAtMs = nowMs
-    dataLoss.saw(view)
+    dataLoss.checkForSigns(view)
     if (isUnwatched) dataLoss.recordPossibleFailover()
-    if (sign === 'lost') dataLoss.lostWrites({ afterMs: lastSeenAtMs })
+    if (sign === 'lost') dataLoss.recordLostWrites({ afterMs: lastSeenAtMs })
     if (sign === 'away') dataLoss.recordSessionExpiry()
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
       const sentAtMs = verdict === 'late-renewal' ? request.unconfirmedRenewal!.sentAtMs : -Infinity
