@@ -1,5 +1,5 @@
 /** Real servers of one kind on loopback: one, or an ensemble, each on ports and in a folder of its own. */
-import { mkdirSync, mkdtempSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, statfsSync } from 'node:fs'
 import { rm } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -12,6 +12,16 @@ export interface Site {
   /** A folder that exists. */
   readonly home: string
   readonly ports: readonly number[]
+}
+
+/**
+ * Where to keep data that should not wait for a disk: /dev/shm, if it has room. A container has only 64 MB there, which
+ * the log of one etcd server or the journal of one MongoDB fills.
+ */
+export function memoryOrTmpdir(): string {
+  if (!existsSync('/dev/shm')) return tmpdir()
+  const { bavail, bsize } = statfsSync('/dev/shm')
+  return bavail * bsize > 4e9 ? '/dev/shm' : tmpdir()
 }
 
 export async function sitesFor(

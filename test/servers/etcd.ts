@@ -1,10 +1,9 @@
 /** Real etcd servers on loopback: one, or an ensemble of three, each on ports and in a folder of its own. */
 import { execFile } from 'node:child_process'
-import { existsSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
-import { Ensemble, ServerMember, sitesFor } from './ensemble.ts'
+import { Ensemble, memoryOrTmpdir, ServerMember, sitesFor } from './ensemble.ts'
 import { programOf, requiredServer } from './required-server.ts'
 import { ServerProcess } from './server-process.ts'
 
@@ -43,7 +42,7 @@ export class EtcdEnsemble extends Ensemble<EtcdMember> {
     const server = requiredServer('etcd')
     const count = options.members ?? 1
     const scheme = options.scheme ?? 'http'
-    const parent = options.folder === 'memory' && existsSync('/dev/shm') ? '/dev/shm' : tmpdir()
+    const parent = options.folder === 'memory' ? memoryOrTmpdir() : tmpdir()
     const { folder, sites } = await sitesFor('etcd', { count, portsEach: 2, parent })
     const peerUrl = (ports: readonly number[]): string => `http://127.0.0.1:${ports[1]}`
     const cluster = sites.map(({ name, ports }) => `${name}=${peerUrl(ports)}`).join(',')

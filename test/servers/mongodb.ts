@@ -1,17 +1,13 @@
 /** A real MongoDB: a standalone server, a replica set or a sharded cluster. */
-import { existsSync, statfsSync } from 'node:fs'
-import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { MongoClient } from 'mongodb'
-import { Ensemble, ServerMember, sitesFor } from './ensemble.ts'
+import { Ensemble, memoryOrTmpdir, ServerMember, sitesFor } from './ensemble.ts'
 import { programOf, requiredServer } from './required-server.ts'
 import { ServerProcess } from './server-process.ts'
 
 /** `address` is that of a member, or of a proxy in front of it. The client uses no other member. */
 export const urlOf = (address: string): string => `mongodb://${address}/shop?directConnection=true`
 
-/** About 4 GB. In a container, /dev/shm is too small for the journals. */
-const PAGES_MIN = 1_000_000
 const LIGHTER = ['--setParameter', 'diagnosticDataCollectionEnabled=false']
 
 export class MongoServers extends Ensemble<MongoMember> {
@@ -67,7 +63,7 @@ export class MongoServers extends Ensemble<MongoMember> {
     const program = join(dirname(programOf(requiredServer('mongodb'), 'mongod')), file)
     const isRouter = file === 'mongos'
     // Each test creates collections, and on a disk their many syncs stall the other tests.
-    const parent = existsSync('/dev/shm') && statfsSync('/dev/shm').bavail > PAGES_MIN ? '/dev/shm' : tmpdir()
+    const parent = memoryOrTmpdir()
     const { folder, sites } = await sitesFor('mongodb', { count, portsEach: 1, parent })
     const members = sites.map(({ name, home, ports: [port = 0] }) => {
       const args = ['--port', `${port}`, '--bind_ip', '127.0.0.1', '--nounixsocket', ...LIGHTER]
