@@ -10,8 +10,22 @@ permissions:
 jobs:
   checks:
     uses: ./.github/workflows/ci.yml
+  # Only this step notices a change to what MySQL, MongoDB, the coordination services or bully store or send.
+  upgrade-stores:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    container:
+      image: buildpack-deps:bookworm
+      options: --init
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # It builds the previous release.
+      - uses: ./.github/actions/check
+        with:
+          step: upgrade-stores
   publish:
-    needs: checks
+    needs: [checks, upgrade-stores]
     permissions:
       contents: read
       id-token: write # for the provenance that npm shows beside the package
@@ -30,4 +44,5 @@ jobs:
       - run: .ci/run matrix
       - name: Provenance needs the address of this repository
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
-      - run: npm publish --provenance --access public
+      - name: Publish, unless this version was published by hand
+        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --provenance --access public

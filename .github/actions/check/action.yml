@@ -15,7 +15,7 @@ runs:
         node-version: ${{ inputs.node }}
     # MongoDB, kube-apiserver and the newer servers come from conda-forge.
     - if: job.container.id
-      uses: mamba-org/setup-micromamba@v2
+      uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     # In a container the checkout belongs to another user, so git would refuse to read it.
