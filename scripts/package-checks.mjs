@@ -55,7 +55,7 @@ export function checkPackedFiles({ installed }) {
     .filter((path) => !paths.includes(path))
     .map((path) => `${path} is missing in the packed package`)
   for (const path of paths) {
-    if (/\.test\.|\.map$|\.tsbuildinfo$|^(src|simulator|dist|test|scripts|bench)\//.test(path))
+    if (/\.test\.|\.map$|\.tsbuildinfo$|\/secret$|^(src|simulator|dist|test|scripts|bench)\//.test(path))
       problems.push(`${path} must not be published`)
   }
   return problems
