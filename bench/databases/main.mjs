@@ -23,7 +23,7 @@ async function measure(store, { ask }, { count, delayMs }) {
   const empty = await ask('heap')
   const winMs = await ask('win', { count })
   const full = await ask('heap')
-  const { releaseMs, lost } = await ask('release')
+  const releaseMs = await ask('release')
   return {
     store: stores[store].title,
     elections: integer(count),
@@ -31,7 +31,6 @@ async function measure(store, { ask }, { count, delayMs }) {
     'win all': duration(winMs),
     'release all': duration(releaseMs),
     heap: `${significant((full.bytes - empty.bytes) / 2 ** 20)} MiB`,
-    lost,
   }
 }
 

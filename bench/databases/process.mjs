@@ -21,11 +21,10 @@ serveTasks({
     return now() - since
   },
   async release() {
-    const lost = leaderships.filter((leadership) => !leadership.isValid()).length
     const since = now()
     await Promise.all(leaderships.map((leadership) => leadership.resign()))
     // `resign()` stops waiting after 3 s. This read is answered only after the releases before it.
     while ((await elections.at(-1).current()).type !== 'vacant');
-    return { releaseMs: now() - since, lost }
+    return now() - since
   },
 })

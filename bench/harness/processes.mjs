@@ -24,7 +24,7 @@ export async function raftVoters() {
   return Object.keys(peers).map((self) => ({ self, peers, dataDir: temporaryFolder() }))
 }
 
-/** Polls until `look` returns something truthy, and resolves with that. */
+/** Polls until `check` returns something truthy, and resolves with that. */
 export async function until(check, what, patienceMs = 30_000) {
   for (const endMs = now() + patienceMs; now() < endMs; await sleep(20)) {
     const found = await check()
