@@ -5,7 +5,7 @@ const CONTENDERS = {
   'Mandate on PostgreSQL': ['PostgreSQL', 'Mandate'],
   'Token mode (needs fenced writes)': ['PostgreSQL', 'Mandate, token mode'],
   'Advisory lock with timeout': ['PostgreSQL', 'pg_advisory_lock with timeout'],
-  '`redis-semaphore`': ['Redis', 'redis-semaphore'],
+  '`redis-semaphore` with default settings': ['Redis', 'redis-semaphore'],
 }
 
 /** The block and the column that each row quotes. */
@@ -23,21 +23,29 @@ function rowIn(page, block, [store, name]) {
   )
 }
 
+/** In token mode, a closed connection starts a race, so the winner of one trial says nothing about the next. */
+const isRace = (row, column) => column === 'connection closed' && row?.candidates.endsWith('token mode')
+
 /** A cell without its slowest trial, and without an overlap that ended by itself. */
 function brief(row, column) {
+  if (isRace(row, column)) return 'reconnects or is replaced'
   const cell = row?.[column] ?? '-'
   if (cell.includes('overlap over')) return '**two leaders**'
   const gap = /^\*\*(.+?)\*\*/.exec(cell)?.[1] ?? cell.split(',')[0]
   return gap === 'lease' ? `up to ${row.lease}` : gap.replace(/^(.+) lease$/, 'up to $1')
 }
 
+const slowestShutdown = (row) => /\((.+), \d+\)$/.exec(row?.SIGTERM)?.[1]
+
+/** client-go's wait is spread over its polling period, so the median of a few trials is chance. */
 function besideClientGo(page) {
-  const [ours, theirs] = ['Mandate', 'client-go'].map((name) => rowIn(page, 'handover', ['Kubernetes', name]))
-  if ([ours, theirs].some((row) => brief(row, 'SIGTERM') === '-')) return []
+  const rows = ['Mandate', 'client-go'].map((name) => rowIn(page, 'handover', ['Kubernetes', name]))
+  const [ours, theirs] = rows.map(slowestShutdown)
+  if (ours === undefined || theirs === undefined) return []
   return [
     wrap(
-      `On Kubernetes, a shutdown costs ${brief(ours, 'SIGTERM')} with Mandate and ${brief(theirs, 'SIGTERM')} with ` +
-        `${theirs.candidates}, which polls every 2 s; after a crash, both wait for the lease.`,
+      `On Kubernetes, a shutdown cost up to ${ours} with Mandate. With ${rows[1].candidates}, which polls every 2 to ` +
+        `4.4 s, it cost anything up to ${theirs}. After a crash, both wait for the lease.`,
     ),
   ]
 }

@@ -76,18 +76,32 @@ describe('a published benchmark', () => {
       candidates: 'redis-semaphore 5.8.0',
       paused: '10 s lease, **overlap 0.41 ms**',
       'cut off': '10 s lease, **overlap over 6 s**',
+      'connection closed': 'keeps working',
+    }
+    const tokenMode = {
+      store: 'PostgreSQL',
+      candidates: 'Mandate, token mode',
+      paused: '-',
+      'cut off': '-',
+      'connection closed': 'keeps working',
     }
     const summary = (...handover: object[]): string =>
-      summaryOf(block('handover', table(handover)) + block('faults', table([semaphore])))
+      summaryOf(block('handover', table(handover)) + block('faults', table([semaphore, tokenMode])))
 
     it('names two leaders only if the overlap did not end', () => {
       expect(summary(ours)).toContain('| freezes | - | - | - | up to 10 s |')
       expect(summary(ours)).toContain('| is cut off | - | - | - | **two leaders** |')
     })
 
-    it('is compared with client-go only if that was measured', () => {
+    it('does not promise that a leader in token mode wins the race to reconnect', () => {
+      expect(summary(ours)).toContain(
+        '| loses its connection | - | reconnects or is replaced | - | keeps working |',
+      )
+    })
+
+    it('is compared with client-go by the slowest trials, if that was measured', () => {
       const theirs = onKubernetes('client-go 0.20', '**2.2 s** (3.9 s, 11)')
-      expect(summary(ours, theirs)).toMatch(/21 ms with Mandate and 2\.2 s with client-go 0\.20/)
+      expect(summary(ours, theirs)).toMatch(/40 ms with Mandate.* client-go 0\.20.*\s3\.9\ss/s)
       expect(summary(ours)).not.toContain('client-go')
     })
   })
