@@ -1,4 +1,13 @@
-/** A candidate reads the record, waits until that version may be replaced, and then replaces exactly that version. */
+/**
+ * Wins an election in a store that offers only reads and conditional writes. A candidate reads the record (`looking`),
+ * waits until that version may be replaced (`waiting`, see `observation.ts`), and then replaces exactly that version
+ * (`acquiring`). If the holder has renewed or a rival has won meanwhile, the version differs and the write fails, so a
+ * stale reading can delay a takeover but cannot produce two leaders.
+ *
+ * Two things make this hard. A watch on the record sends *hints* that it has changed, with or without its new content,
+ * and these may overtake the answer to a request (`hinted`). And a write that got no answer may have been applied, or
+ * may still be (`written`).
+ */
 import { MandateError, duplicateId } from '../errors.ts'
 import { lead, validityOf } from './holder.ts'
 import type { LeaseInput, LeaseState, Now, Phase, ReadOutcome, Seen, Step } from './machine-types.ts'
@@ -38,6 +47,14 @@ export function stepCandidate<V extends VersionValue>(
   }
 }
 
+/**
+ * A hint that arrives during a request cannot be acted on yet, because only one request is in flight at a time. Nor can
+ * it be dropped, because the answer may describe the record before that change, and the watch will not report it again.
+ *
+ * After a read, the candidate would then wait out a leader that has already released, so `seen` gets the hint along
+ * with the answer. After a write, it would lead although its record has already been replaced, so a hint that shows
+ * another holder sets `mayHaveChanged`, which makes the winner read at once.
+ */
 function hinted<V extends VersionValue>(
   state: LeaseState<V>,
   phase: Phase<V>,
@@ -71,19 +88,21 @@ function seen<V extends VersionValue>(
   const previous = state.observation
   const observation = observe(previous, outcome, now.monotonicMs)
   const { record } = observation
-  // Each earlier write of this candidate expected an older version, so none can be applied any more.
+  // An unanswered write can still be applied only while the record has the version that it expects.
   const unresolved = state.unresolved?.expect === observation.version ? state.unresolved : null
   const next = { ...state, observation, unresolved }
   if (record !== null && record.exclusivity !== state.settings.exclusivity) {
     return stop(next, { type: 'failed', error: modeMismatch(state, record.exclusivity) })
   }
+  // Our id with another incarnation is either this process before a restart, which is waited out like any holder, or a
+  // second process that was given the same id. One renewal may be the late write of a dead process, so it takes two to
+  // show that the other one is alive.
   const isDuplicate = record !== null && record.holder === state.settings.id && !isOwn(record, state.settings)
   const renewed =
     isDuplicate &&
     previous?.record?.incarnation === record.incarnation &&
     (previous.record.renewTime ?? previous.version) !== (record.renewTime ?? outcome.version)
   const duplicateRenewals = isDuplicate ? state.duplicateRenewals + (renewed ? 1 : 0) : 0
-  // One renewal may be the late write of a dead process. A second one proves that the process is alive.
   if (duplicateRenewals >= 2) return stop(next, { type: 'failed', error: duplicateId(state.settings.id) })
   const known = { ...next, duplicateRenewals }
   // If a hint says that this version may be stale, read again instead of waiting for it. Taking it over is still safe,
@@ -136,6 +155,14 @@ function decide<V extends VersionValue>(state: LeaseState<V>, now: Now): Step<V>
   return state.announced ? step : first([{ type: 'waiting' }], step)
 }
 
+/**
+ * Only a write that is confirmed before its own deadline wins. A later answer describes a lease that has already run
+ * out. A read that finds this candidate in the record is no win either, because it cannot tell when that write was sent
+ * and so gives no deadline. In both cases the candidate takes its own record again, with a new token.
+ *
+ * A write without an answer stays `unresolved`. If the candidate were cancelled and forgot it, the record could name a
+ * holder that has gone, and the others would wait a lease for nobody. `leaving.ts` undoes or blocks such a write.
+ */
 function written<V extends VersionValue>(
   state: LeaseState<V>,
   phase: Extract<Phase<V>, { is: 'acquiring' }>,
@@ -156,7 +183,6 @@ function written<V extends VersionValue>(
       const { mayHaveChanged } = phase
       if (now.elapsedMs(input.sentAt) < validityMs)
         return lead({ ...next, failures: 0 }, grant, now, mayHaveChanged)
-      // The answer came after the deadline. The candidate holds the record, but must write again to lead.
       return poll({
         ...next,
         observation: { record: phase.next, version: outcome.version, sinceMs: now.monotonicMs },

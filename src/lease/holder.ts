@@ -1,4 +1,12 @@
-/** While it leads, a holder renews the record, checks that it still holds it, and stops in time. */
+/**
+ * Keeps a leadership by renewing its record, and ends it before a rival may take over. Rivals wait for a lease from
+ * when they first see a version (`observation.ts`). The holder counts from before it sent the write that made this
+ * version, so its deadline comes first, however slow the network is. The last confirmed write is its *grant*, and
+ * nothing but another confirmed write moves the deadline.
+ *
+ * A holder has at most one request in flight. A *renewal* writes the record, on condition that it still has the version
+ * that the holder knows. A *check* reads it, when that version is in doubt.
+ */
 import type { Instant } from '../seams/clock.ts'
 import { holderValidityMs, includesJump } from './deadline.ts'
 import type {
@@ -39,6 +47,7 @@ export function validityOf(grant: Grant<unknown>, settings: LeaseSettings): numb
   return holderValidityMs(usedMs(grant, settings), settings)
 }
 
+/** A holder uses its lease only up to the renew deadline. Rivals wait for all of it, so its work has time to stop. */
 function usedMs({ record }: Grant<unknown>, { renewDeadlineMs }: LeaseSettings): number {
   return Math.min(record.leaseMs, renewDeadlineMs)
 }
@@ -49,7 +58,8 @@ export function stepHolder<V extends VersionValue>(
   input: LeaseInput<V>,
   now: Now,
 ): Step<V> {
-  // Check the deadline first, because a late success must not revive a leadership.
+  // After a stall, the answer to a renewal may be handled before the deadline's timer. But the work may already have
+  // found its leadership invalid, and a late success must not revive it. So the deadline is checked before every input.
   const leftMs = remainingMs(state, phase.grant, now)
   if (leftMs <= 0) {
     return end(state, lapseOf(phase.grant.sentAt, now))
@@ -170,8 +180,11 @@ function renewed<V extends VersionValue>(
 }
 
 /**
- * Reads before the next write, because the record may have been changed by another process, or by one of this holder's
- * writes whose answer was lost.
+ * After a conflict or a lost answer, the holder no longer knows the record's version. Perhaps a rival has taken over.
+ * But an edit, or a renewal of its own whose answer was lost, changes the version too. Giving up would then end a
+ * healthy leadership, and repeating the write would conflict until the deadline. So the holder stays `uncertain`, and
+ * sends no renewal, until a check has shown whose record it is. It checks at once after the first failure, and pauses
+ * after further ones.
  */
 function uncertain<V extends VersionValue>(state: LeaseState<V>, phase: Leading<V>, now: Now): Step<V> {
   const doubting = { ...phase, uncertain: true }
@@ -190,11 +203,12 @@ function checked<V extends VersionValue>(
   const { record, version } = outcome
   // If the record has another holder or none, the leadership ends now. client-go would wait for the deadline.
   if (!isHeld(record, state, phase)) return end(state, 'revoked', record)
-  // One of this holder's renewals may have been applied, but its send time is unknown, so the deadline stays.
+  // The read gives a version to write on, but no later deadline. A new version may come from an edit, or from any of
+  // the unanswered renewals, so there is no send time to count from.
   const known: Leading<V> = { ...phase, grant: { ...phase.grant, version }, request: null, uncertain: false }
   const isOutdated = state.metadata !== phase.grant.record.metadata
   if (phase.uncertain || isOutdated) return renew(state, known, now)
-  // If a tool changed the record, the holder writes it again soon.
+  // Another version means that a tool has changed the record, or deleted the object behind it, so write it again soon.
   const soon = version === phase.grant.version ? armRenewal : armRepetition
   return stay({ ...state, phase: known }, soon(state, phase.grant, now))
 }

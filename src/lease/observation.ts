@@ -1,3 +1,9 @@
+/**
+ * Tells a candidate when it may take over a record that names another holder. The times in a record come from the
+ * holder's clock, which may differ from ours by hours, so they cannot show that its lease has ended. But every renewal
+ * gives the record a new version, and a holder counts its lease from before it sent that write. Once a candidate has
+ * seen one version for a whole lease by its own clock, the lease that this version gave is therefore over.
+ */
 import { grantorSilenceMs } from './deadline.ts'
 import type { ClockBounds } from './deadline.ts'
 import { isOwn } from './record.ts'
@@ -9,7 +15,11 @@ export interface Observation<Version> {
   readonly version: Version
   /** `monotonicMs()` at the answer of the read that first showed this version. */
   readonly sinceMs: number
-  /** Set if the record changed without a renewal, for example by a new label. */
+  /**
+   * Another program may change the version without renewing, for example by setting a label. Such an edit restarts the
+   * wait like any new version, so a program that keeps editing keeps every candidate out after the holder has died.
+   * Edits are counted only so that the candidate can report this, and never shorten the wait.
+   */
   readonly edits?: {
     /** When the last renewal was first seen. */
     readonly renewedMs: number
@@ -26,7 +36,7 @@ interface Undone {
   readonly sinceMs: number
 }
 
-/** The reports that arrived during a read: none, an unknown change, or a change to this version. */
+/** What a watch has reported during a read: nothing, an unknown change, or a change to this version. */
 export type Hinted<Version> = 'no' | 'somehow' | { readonly to: Version }
 
 /** Whether a read's answer includes the reported change. Versions are unordered, so only an equal one proves that. */
@@ -34,10 +44,7 @@ export function showsHint<Version extends VersionValue>(hint: Hinted<Version>, v
   return hint === 'no' || (hint !== 'somehow' && hint.to === version)
 }
 
-/**
- * Records a reading. Timestamps in the record come from other clocks, so all that matters is how long a version has
- * stayed the same (as in client-go, which compares a timestamp instead of a version).
- */
+/** Records a reading. The wait restarts with each new version, as it does in client-go with each new timestamp. */
 export function observe<Version extends VersionValue>(
   previous: Observation<Version> | null,
   seen: { readonly record: LeaseRecord | null; readonly version: Version },
@@ -53,6 +60,12 @@ export function observe<Version extends VersionValue>(
   return { ...next, edits: { renewedMs, late: isLate ? late + 1 : 0 } }
 }
 
+/**
+ * Suppose that A leads, and an operator restores a copy of the record from before A's win. That copy may be released,
+ * or name this very candidate, and either could be taken at once, while A works on until it notices the change. Every
+ * acquisition raises `transitions`, so a lower count gives such a copy away, and the candidate then waits for the lease
+ * of the overwritten record as well. It remembers that record through later versions, until the count has caught up.
+ */
 function undoneBy(
   record: LeaseRecord | null,
   previous: Observation<VersionValue> | null,
@@ -77,6 +90,10 @@ export function waitBeforeTakeoverMs(seen: Observation<VersionValue>, self: Clai
   return Math.max(leftMs(seen, self, nowMs), seen.undone === undefined ? 0 : leftMs(seen.undone, self, nowMs))
 }
 
+/**
+ * A record that names this very process needs no wait, because the candidate would only be waiting for itself. For
+ * another holder it is the lease in the record that counts, which may be longer than this candidate's own.
+ */
 function leftMs(
   { record, sinceMs }: Pick<Observation<VersionValue>, 'record' | 'sinceMs'>,
   self: Claimant,
