@@ -1,6 +1,12 @@
 /**
- * The guard's checks, each as one anonymous PL/pgSQL block. They take no parameters and contain no `$`, `?` or backslash,
- * because every ORM has its own syntax for placeholders and would rewrite those.
+ * Keeps a former leader from committing after its successor has begun. Comparing tokens is not enough for that, because
+ * a leader may pass the comparison, freeze, and commit after a takeover. So a check also locks the row that it has
+ * compared with until its transaction ends, and a successor has to change that row first. `electionCheck` uses the
+ * election's own row, if that is in the same database, and `tokenCheck` a table of the guard's own. A frozen leader
+ * would keep its lock forever, so successors end such transactions (`marks.ts`, `stale-transactions.ts`).
+ *
+ * Each check is one anonymous PL/pgSQL block. It takes no parameters and contains no `$`, `?` or backslash, because
+ * every ORM has its own syntax for placeholders and would rewrite those.
  */
 import type { Fence } from '../guard.ts'
 import { mark, markedTransactions } from './marks.ts'
@@ -37,14 +43,21 @@ export interface CheckOptions {
   readonly skipsScan?: boolean
 }
 
-/** Locks the row of the election until the transaction ends, so that no other candidate can win meanwhile. */
+/**
+ * Locks the row of the election until the transaction ends, so that no other candidate can win meanwhile.
+ *
+ * The lock also keeps the row from being released or taken over, so the row goes on showing a former leader's token. If
+ * that were enough to pass, overlapping transactions of that leader could keep the row locked forever. The check
+ * therefore also requires a live session, and that no resignation is recorded for the token (the row named `chr(2)`
+ * and the election).
+ *
+ * Without `idleMs`, the `backstop` limits the idle time of a transaction that the backend could not find or signal.
+ */
 export function electionCheck(fence: Fence, { name, idleMs, skipsScan = false }: CheckOptions): string {
   const backstop = `IF NOT (is_marked AND (${backendMaySignal('leader.id')})) THEN
     ${limitIdleTime('leader.lease')}
   END IF;
   ${skipsScan ? '' : warnIfUnbounded(`${name}_session`)}`
-  // The check also reads the session and the resignation record. Otherwise a former leader's overlapping transactions
-  // could keep the row locked forever.
   return block(`DECLARE ${variablesOf(fence)}
   marked_as text := '${name}_election'::regclass::oid || ' ' || own_election;
   leader record;
@@ -61,12 +74,27 @@ END`)
 }
 
 /**
- * Locks the row of the newest token until the transaction ends, after storing the token if it is newer still.
+ * Checks the token against the newest one that the guard's table has seen. A leader's transactions share a lock on
+ * that row, so they run together, and a successor's update of the row waits until they have ended. But shared row locks
+ * overtake a waiting update, so a busy former leader could keep its successor out. Transactions therefore pass the
+ * advisory lock `queue` first, which serves them in order.
  *
- * Shared row locks overtake a waiting update, so a busy former leader could keep its successor out. Transactions
- * therefore queue at an advisory lock first. Whoever waits there wakes up regularly to end stale transactions, but only
- * after `deadlock_timeout`, so that PostgreSQL still detects deadlocks. A caller with a short `lock_timeout` or
- * `statement_timeout` ends them halfway through it, because it would otherwise give up first on every attempt.
+ * Usually the token is stored already and no successor is queuing, and the check ends before its loops. Otherwise each
+ * round of the inner loop takes these steps:
+ *
+ * 1. It reads the row, and refuses another scope or an older token. A successor's token is not in the row until it
+ *    commits, so the marks of open transactions count as well.
+ * 2. If it has waited for `patience`, it ends the transactions with older tokens. A caller's short `lock_timeout` or
+ *    `statement_timeout` cuts the patience to half of it, or that caller would give up first on every attempt.
+ * 3. It inserts the election's first token, raises an older one, or shares the lock on an equal one. The row may have
+ *    changed since step 1, so each statement has its own condition, and only one that finds its row accepts the token.
+ *
+ * Step 3 waits for its locks with a timeout, and then begins the next round, so that step 2 gets its turn. Unless the
+ * patience is shorter, that timeout exceeds `deadlock_timeout`, so that PostgreSQL still detects deadlocks. The caller's
+ * own `lock_timeout` applies to all rounds together.
+ *
+ * If step 3 finds no row, another transaction has stored a token or deleted the row meanwhile. Raising `no_data_found`
+ * rolls the step back, which releases its advisory lock, and the outer loop starts another attempt.
  */
 export function tokenCheck(fence: Fence, { name: table, idleMs, isQuiet = false }: CheckOptions): string {
   const row = 'election = own_election AND scope = own_scope'
@@ -128,7 +156,7 @@ BEGIN
 END`)
 }
 
-/** A check releases its lock and starts over if another transaction has stored a token or deleted the row meanwhile. */
+/** A check that loses the race for the row this often refuses its token. */
 const ATTEMPTS_MAX = 5
 
 /** A statement that begins at the same instant as its transaction is the only one in it. */
