@@ -1,10 +1,14 @@
 /**
- * The arbiter runs on the Raft leader. It admits sessions, grants vacant elections to live waiters, asks the voters to
- * withdraw from silent sessions, and proposes their expiry once a majority has. It decides on `ahead`, which is the
- * registry as it will be once the leader's whole log is applied, so that a grant can directly follow the release that
- * vacated the election.
+ * The arbiter runs on the Raft leader, and makes the decisions that depend on time, which the replicated state cannot
+ * make: it admits sessions, grants vacant elections to live waiters, and ends the sessions that have gone silent.
  *
- * Its proposals are not trusted: the state machine checks each command's preconditions again when it applies it.
+ * Its own view is not enough to end one. A session that the Raft leader cannot hear may still reach a majority of the
+ * voters, whose acknowledgements extend its deadline. So the arbiter only asks the voters to *withdraw* their support
+ * (`examine`), and proposes the expiry once a majority has (`withdrawn`).
+ *
+ * It decides on `ahead`, which is the registry as it will be once the leader's whole log is applied, so that a grant
+ * can directly follow the release that vacated the election. Its proposals are not trusted: the state machine checks
+ * each command's preconditions again when it applies it.
  */
 import { duplicateIdMessage } from '../../../errors.ts'
 import { grantorSilenceMs } from '../../../lease/deadline.ts'
@@ -145,8 +149,15 @@ export class Arbiter {
   }
 
   /**
-   * A voter has withdrawn durably (A4). Voters answer each request again, so an expiry that has to wait is proposed
-   * later.
+   * A voter has heard nothing from the session for a lease, and has stored that it will never acknowledge this epoch
+   * again (A4). Any majority of such voters includes one on whose acknowledgement the holder's deadline rests, so that
+   * deadline has passed and the session may expire.
+   *
+   * This holds only if both majorities are of the same voters. After a change from A, B and C to C, D and E, the
+   * deadline may still rest on A and B, while D and E have heard nothing and withdraw. Once the change is committed,
+   * the old voters give no new deadline (`protocols/support/holder.ts`), so the arbiter lets their last one run out: it
+   * proposes no expiry until it has had its configuration for a lease (A9). That needs no timer, because `examine` goes
+   * on asking, and the voters answer each request again.
    */
   withdrawn(voter: PeerId, session: SessionKey, epoch: number, now: number): void {
     const { members, bounds } = this.#options
@@ -158,7 +169,6 @@ export class Arbiter {
     this.#countedSince = changedMs
     withdrew(this.#withdrawals, { session, epoch, voter })
     if (withdrawalResult(this.#withdrawals, members.configuration, session, epoch) !== 'won') return
-    // The holder may still be relying on acknowledgements from the voters of an earlier configuration (A9).
     if (now - changedMs < grantorSilenceMs(open.leaseMs, bounds)) return
     this.#host.propose([{ type: 'expire', session, epoch }])
   }
@@ -205,6 +215,7 @@ export class Arbiter {
       if (!evidence && !isSilent) continue
       // A voter answers only when it may withdraw, so an early request costs nothing.
       this.#host.askForWithdrawal(key, session.epoch)
+      // Evidence and silence can be wrong, so they free only token-mode elections, which do not rely on a lease (A6).
       if (holdsTokenGrant(this.#ahead, key)) {
         this.#host.propose([{ type: 'suspect', session: key, epoch: session.epoch }])
       }

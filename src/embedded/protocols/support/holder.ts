@@ -1,12 +1,15 @@
 /**
- * The holder's side of support. The holder reads its clock before it sends each keepalive, and the deadline of all its
- * leaderships counts from the reading for the newest keepalive that a majority has acknowledged. Readings are opaque
- * here, and are ordered only by their keepalives' sequence numbers.
+ * Tells a process in an embedded cluster how long it may go on leading. Its session sends numbered keepalives to all
+ * voters, and a voter that acknowledges one promises to *support* the session for a lease (`voter.ts`). The session
+ * expires only when a majority has withdrawn that support, so it is safe for as long as a majority is bound by its
+ * promise (`src/embedded/protocols/support/README.md#why-it-is-safe`).
  *
- * Because the voters may change, each acknowledgement names the configuration in its voter's log. It counts for that
- * configuration, and for all newer ones in which the peer has the same disk. If a majority of a configuration names
- * nothing newer, its successor had not been committed when they answered
- * (`src/embedded/protocols/support/README.md#support`).
+ * The holder reads its clock before it sends each keepalive, and the deadline of all its leaderships counts from the
+ * reading for the newest keepalive that a majority has acknowledged. Readings are opaque here, and are ordered only by
+ * their keepalives' sequence numbers. `advance` says what a majority is while the voters change.
+ *
+ * A withdrawal is final, but applies to only one *epoch* of the session. A live session from which a voter has
+ * withdrawn asks for a new epoch, in which all voters can support it again.
  */
 import { MandateError } from '../../../errors.ts'
 import { quorumIndex } from '../quorum/majority.ts'
@@ -172,6 +175,19 @@ function isNewer(one: ConfigurationId, other: ConfigurationId): boolean {
   return one.term > other.term || (one.term === other.term && one.index > other.index)
 }
 
+/**
+ * Moves the deadline to the newest keepalive that has a majority in any one configuration (A8).
+ *
+ * Suppose that the voters change from A, B and C to C, D and E, and the holder reaches only A and B. If it went on
+ * counting them as a majority, they would extend its deadline while D and E expire the session. So each acknowledgement
+ * names the configuration in its voter's log, and does not count for an older one. The change cannot be committed
+ * without A or B, and from then on that voter no longer helps to make a majority of the old three. Deadlines from
+ * before the change are left to run out by the arbiter (A9).
+ *
+ * An acknowledgement does count for newer configurations, so that a voter whose log lags still supports the session.
+ * The exception is a configuration that gives the peer another disk, which has not made that promise. Older
+ * configurations are tried as well as the newest, because that one may never be committed.
+ */
 function advance<Instant>(holder: Holder<Instant>): boolean {
   const { unnamed, named, acknowledged } = holder
   let sequence = 0
