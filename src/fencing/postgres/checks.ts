@@ -90,8 +90,8 @@ END`)
  *    changed since step 1, so each statement has its own condition, and only one that finds its row accepts the token.
  *
  * Step 3 waits for its locks with a timeout, and then begins the next round, so that step 2 gets its turn. Unless the
- * patience is shorter, that timeout exceeds `deadlock_timeout`, so that PostgreSQL still detects deadlocks. The caller's
- * own `lock_timeout` applies to all rounds together.
+ * patience is shorter, that timeout exceeds `deadlock_timeout`, so that PostgreSQL still detects deadlocks. The
+ * caller's own `lock_timeout` applies to all rounds together.
  *
  * If step 3 finds no row, another transaction has stored a token or deleted the row meanwhile. Raising `no_data_found`
  * rolls the step back, which releases its advisory lock, and the outer loop starts another attempt.
