@@ -21,7 +21,7 @@ roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: checksums-elec
 subjects:
   - { kind: ServiceAccount, name: checksums-election, namespace: default }
 ---
-# Reaches the leader only. It follows an election by a moment: it routes, and does not protect.
+# Routes to the leader. Just after a change of leader, requests may still reach the former one.
 apiVersion: v1
 kind: Service
 metadata: { name: checksums-leader, namespace: default }

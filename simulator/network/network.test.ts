@@ -19,7 +19,7 @@ const carried = carrying<unknown>({ encode: () => new Uint8Array(), decode: () =
 
 /**
  * A connection from `a` to `b`. Everything that arrives at either end is recorded, and so is the end of the connection.
- * `isPeers`: it may also lose messages, unlike TCP.
+ * With `isPeers` it connects two peers instead of a client and a peer, and the network may then drop its messages.
  */
 async function line(coalescing = 0, isPeers = true): Promise<Line> {
   const world = stage(calm, coalescing)

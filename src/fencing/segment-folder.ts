@@ -15,7 +15,10 @@ export interface SegmentFolder {
   tokens(): Promise<bigint[]>
   /** Creates an empty segment that is visible to all processes. Resolves with undefined if it already exists. */
   create(token: bigint): Promise<SegmentHandle | undefined>
-  /** With `sealing`, the data is flushed to disk, because a seal is about to refer to it. */
+  /**
+   * A new leader reads with `sealing`, and then records in its own segment how much of this one counts. Those bytes
+   * must survive a crash as well, so that read flushes them to disk.
+   */
   read(token: bigint, purpose: 'looking' | 'sealing'): Promise<Buffer>
   /** How many bytes of the segment are known to be durable. @default 0 */
   durableBytes?(token: bigint): Promise<number>

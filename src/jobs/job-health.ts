@@ -17,9 +17,9 @@ const FIRST_HUNG_AFTER_MS = 4 * 3_600_000
 
 export interface JobHealth extends Health {
   /**
-   * `late`: nobody has begun a tick, a retry or a command that is due. `future`: a clock that was ahead has recorded
-   * a tick, unless this process's clock is behind. `refused`: the store does not let a replica run the job.
-   * `unreadable`: this process cannot read its record. Null if the job is fine or paused.
+   * `late`: nobody has begun a tick, a retry or a command that is due. `future`: the recorded tick lies in the future,
+   * so either its writer's clock was ahead or this process's clock is behind. `refused`: the store does not let a
+   * replica run the job. `unreadable`: this process cannot read its record. Null if the job is fine or paused.
    */
   readonly cause:
     | 'hung'
@@ -82,9 +82,12 @@ function whyHung(record: ListedJob, nowMs: number): string | undefined {
   return keepsTickWaiting ? `${running}, and keeps its next tick waiting` : running
 }
 
-/** `run()` may ask for a future tick on purpose, but only a wrong clock puts the start of its run there too. */
+/**
+ * A recorded tick in the future keeps all earlier ones from running. That alone is no fault, because a caller of
+ * `run()` may ask for such a tick on purpose. But if the run's `startedAt` lies in the future too, a clock is wrong.
+ */
 function whyInFuture(record: ListedJob, nowMs: number): string | undefined {
-  // A missed tick has no start that would show a wrong clock, so an operator may dismiss it.
+  // A missed tick has no `startedAt` that could tell the two cases apart, so an operator's dismissal decides.
   if (record.outcome === 'missed' && record.dismissedAt !== undefined) return undefined
   const { tick, startedAt } = record.scheduled ?? record
   if (tick === null || Math.min(tick, startedAt ?? tick) <= nowMs + SKEW_MAX_MS) return undefined

@@ -69,7 +69,10 @@ export interface ListedJob extends JobRecord {
   readonly readFailure?: string
   /** When a command with `--overdue-after` becomes overdue, unless another run begins. */
   readonly overdueAt?: number
-  /** The latest tick, if the record describes a later triggered run, or a command that could not start. */
+  /**
+   * The other fields describe the latest run, which may be a triggered one or a command that could not start. In those
+   * two cases, this field has the latest scheduled tick.
+   */
   readonly scheduled?: Pick<JobRecord, 'tick' | 'startedAt'>
 }
 

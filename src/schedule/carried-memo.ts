@@ -86,8 +86,8 @@ export class CarriedMemo implements Memo {
    */
   #regainContact(): void {
     if (this.#isCutOff) {
-      // Before its first contact, the gap begins at the replica's start, so that it knows no less than one that
-      // starts later.
+      // A replica that has never had contact limits the gap to the time since its start. Otherwise it would skip
+      // earlier ticks, which a replica that started just now would run.
       const fromMs = this.#hadContact ? undefined : this.#startedMs
       const untilMs = this.#backend.env.clock.wallMs() + CLOCKS_DIFFER_MS
       this.#text = writeGap(this.#text, { fromMs, untilMs }, this.bytesMax)

@@ -1,4 +1,4 @@
-# Reaches the leader only. It follows an election by a moment: it routes, and does not protect.
+# Routes to the leader. Just after a change of leader, requests may still reach the former one.
 apiVersion: v1
 kind: Service
 metadata: { name: billing-leader, namespace: default }

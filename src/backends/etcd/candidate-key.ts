@@ -15,7 +15,8 @@ import type { KeyValue } from './rpc.generated.ts'
 import { isStray, strayKey } from './stray-key.ts'
 
 /**
- * With more keys than this ahead, a candidate watches only the nearest, or each change would wake every candidate.
+ * If all candidates of a long queue watched the whole queue, each change would wake them all. So a candidate with more
+ * keys than this ahead of it watches only the one just before its own.
  */
 const WATCHED_MAX = 16
 const POLL_AFTER_LEASES = 10

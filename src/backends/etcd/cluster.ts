@@ -295,7 +295,7 @@ export class EtcdCluster {
       // If the cluster has no users, go on without a token, as etcd's own client does.
       if (failure.is === 'no-users') return undefined
       // Waiting the full time did not help, so the servers were silent rather than slow, and the count starts over.
-      // It must not with only two servers, or the same one would get the short wait in every round.
+      // Two servers are the exception: short and full waits would alternate, and one would always get the short one.
       const { length } = this.#endpoints
       if (length > 2 && this.#silentLogins > length / 2) this.#silentLogins = 0
       this.failed(endpoint, failure)

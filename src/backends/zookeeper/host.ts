@@ -15,6 +15,9 @@ export interface ZooKeeperSessionOptions {
 
 /** The state that the candidacies of one session share. */
 export interface ZooKeeperHost extends ZooKeeperSessionOptions {
-  /** Declares whether a candidacy needs proof of the session's renewals. */
+  /**
+   * Declares whether a candidacy leads or is next in line. While any does, the session's renewals include writes, which
+   * a deposed ZooKeeper leader could not confirm (README.md, "Renewals").
+   */
   readonly prove: (candidacy: object, isNeeded: boolean) => void
 }

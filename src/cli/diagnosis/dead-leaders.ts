@@ -63,8 +63,9 @@ export class DeadLeaders {
   }
 
   /**
-   * Whether the report in the election `side` is obsolete, because a leader that did not make it has led `name` for a
-   * minute. Nobody clears the report of a dead pod, so `isDead` would wait for it in every process, for ever.
+   * Whether the failure report in the election `side` is obsolete, because a process other than its author has led
+   * `name` for a minute. Nobody clears the report of a dead pod, so `isDead` would wait for it in every process, for
+   * ever.
    * @throws if the store stops answering
    */
   async isSuperseded(side: string, name: string): Promise<boolean> {

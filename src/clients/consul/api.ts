@@ -85,8 +85,8 @@ export class ConsulApi {
   }
 
   /**
-   * Resolves with the Raft addresses that this agent may have: its own if it is a server, none if it is a
-   * client, and those of all servers if the ACL token may not read which it is.
+   * Resolves with this agent's Raft address if it is a server, and with none if it is a client. If the ACL token may
+   * not read the agent's configuration, the agent could be any server, so the result has the addresses of all.
    * @throws BACKEND_UNAVAILABLE if the agent is leaving. The servers would invalidate a new session once the
    *   agent is gone, and a leader that uses the session would not find out.
    */
@@ -152,7 +152,7 @@ export class ConsulApi {
     throw malformed('the answer to the creation of a session has no ID')
   }
 
-  /** Throws if the configured datacenter is not the agent's, where alone the agent can create sessions. */
+  /** An agent can create sessions only in its own datacenter, so this throws if another one is configured. */
   async #checkDatacenter(call: Call): Promise<void> {
     const { datacenter: value, target } = this.#agent
     const expected = value === undefined ? '' : await this.datacenter(call)

@@ -81,7 +81,7 @@ spec:
 
 function service({ name, namespace }: ManifestPlan): string {
   return `
-# Reaches the leader only. It follows an election by a moment: it routes, and does not protect.
+# Routes to the leader. Just after a change of leader, requests may still reach the former one.
 apiVersion: v1
 kind: Service
 metadata: { name: ${name}-leader, namespace: ${yamlName(namespace)} }

@@ -1,4 +1,4 @@
-/** The metrics that an observer derives from the store, with or without a name. */
+/** The metrics that an observer derives from the store, whether it watches one name or the whole store. */
 import { jobMetrics } from '../../../jobs/metrics.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../../observability/prometheus-text.ts'

@@ -18,7 +18,8 @@ const LONGEST_PAUSE_MS = 500
 const STEADY_MS = 200
 /**
  * How often to redial immediately after a reset. A dying process may close its connections just before its listener,
- * which then accepts one connection and resets it, so only the next is refused. About every second `kill -9` does this.
+ * which then accepts one connection and resets it, so only the next is refused. This happens after about half of all
+ * kills with SIGKILL.
  */
 const DYING_ATTEMPTS = 5
 /** Urgent messages are small. If this many bytes wait, the peer has not read for a long time. */
@@ -58,7 +59,7 @@ interface Lanes {
 
 const unreachable = (reason: string): Problem => ({ kind: 'unreachable', reason })
 
-/** The process at the other end of a handshake has a successor. This resolves itself, so it is not reported. */
+/** The peer has restarted since the handshake began. This resolves itself, so it is not reported. */
 export const RESTARTED = unreachable('the peer restarted')
 
 export class PeerLink {

@@ -64,7 +64,7 @@ class Walk {
       this.#clusters.get(membership.generation?.id ?? '')?.get(peer)
     const hasChanged = (): boolean => peer.voters.length !== first.length
     const peers = this.#lists.get(self) ?? []
-    /** Another cluster ran already. This peer is silent until the log names its directory. */
+    /** Whether this peer has joined a running cluster, in which it is silent until the log names its directory. */
     let hasJoined = false
     const membership: Membership = new Membership(
       {
@@ -170,7 +170,7 @@ class Walk {
     const voters = this.#clusters.get(cluster ?? '')
     if (voters === undefined) return
     if (!this.#canElect(cluster ?? '', id)) {
-      // As `returning-members.ts`: no leader lets this peer vote.
+      // Without a leader, nobody can admit a new directory, so the peer starts over (`raft/returning-members.ts`).
       if (voters.get(id) !== peer.storageId) this.#start(id, null)
       return
     }

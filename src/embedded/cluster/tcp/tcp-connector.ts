@@ -59,7 +59,8 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
           const isUnanswered = last.syscall === 'connect'
           // The peer may listen on only one of IPv4 and IPv6.
           if (isUnanswered && others.length > 0 && !cancelled) return connectTo(others, last)
-          // A refusal is evidence of death only at the address that was in use, and not at one that was guessed.
+          // A refused connection counts as evidence that the peer has died. But if the first address was only a guess
+          // between IPv4 and IPv6, the peer may never have listened there, so the second address's error is used.
           const isFirstErrorReliable = first?.code !== 'ECONNREFUSED' || !names.isGuessed(host)
           const error = isUnanswered && isFirstErrorReliable ? (first ?? last) : last
           if (cancelled) return
