@@ -14,7 +14,7 @@ import {
   of,
   slow,
   split,
-  emit,
+  tell,
 } from './story-parts.ts'
 
 export const pausedLeader: Story = {
@@ -23,15 +23,15 @@ export const pausedLeader: Story = {
   scenario: () => createScenario({ actions: [{ at: 2020, type: 'pause', process: '@holder', forMs: 2500 }] }),
   fromMs: 1700,
   steps: [
-    emit(
+    tell(
       'The leader checks that it leads, works for a moment, and writes. Again and again.',
       lives('paused', 1),
     ),
-    emit(
+    tell(
       'In the middle of this work it stops: a full host, a debugger, a closed laptop. It has checked, and not yet written.',
       isLed,
     ),
-    emit('Its lease ran out, and another one leads and writes.', lives('paused', 0)),
+    tell('Its lease ran out, and another one leads and writes.', lives('paused', 0)),
     ask(
       'The old leader wakes up. It has checked already, so it writes. What becomes of that write?',
       ['It is taken', 'It is refused'],
@@ -39,7 +39,7 @@ export const pausedLeader: Story = {
       'The resource has seen a higher token, and refuses. No check in the leader itself could have prevented this write.',
       of(({ now }, { history }) => history.marks.some(({ atMs }) => now > atMs + 100)),
     ),
-    emit(
+    tell(
       'Now let the resource take old tokens (under “Set up”), go back, and see the harm.',
       of(({ now }) => now > 5200),
     ),
@@ -57,11 +57,11 @@ export const timeOrToken: Story = {
     }),
   fromMs: 2800,
   steps: [
-    emit(
+    tell(
       'Two clusters with the same fate. In time mode a successor waits for the lease, in token mode it does not.',
       isCut,
     ),
-    emit(
+    tell(
       'The leader is cut off. It cannot know that yet, and goes on.',
       of((run) => awake(run) === 2, 1),
     ),
@@ -72,8 +72,8 @@ export const timeOrToken: Story = {
       'Each write shows a token, and the resource refuses the older one. So this mode is for work that is guarded in this way.',
       of((run) => awake(run) === 0),
     ),
-    emit('In time mode the old leader stops by itself, at the end of its lease.', isLed),
-    emit('Only then comes the next one. That took longer, and there were never two.', isWhole),
+    tell('In time mode the old leader stops by itself, at the end of its lease.', isLed),
+    tell('Only then comes the next one. That took longer, and there were never two.', isWhole),
   ],
 }
 
@@ -83,16 +83,16 @@ export const rivalProposers: Story = {
   scenario: () => createScenario({ engines: ['paxos'], peers: 5, actions: [slow, crash(3000, '@holder')] }),
   fromMs: 2800,
   steps: [
-    emit('PaxosLease needs no log. Five peers support one leader, which is about to die.', lives('dead', 1)),
-    emit(
+    tell('PaxosLease needs no log. Five peers support one leader, which is about to die.', lives('dead', 1)),
+    tell(
       'The others keep their word until its lease is over.',
       of((run) => run.peers()[0]?.role === 'proposes'),
     ),
-    emit(
+    tell(
       'p1 proposes first. It picks ballot 5, and asks the others to promise that they will refuse lower ones.',
       of((run) => hasRole(run, 'proposes') === 2 && run.peers()[2]?.round === 'ballot 6'),
     ),
-    emit(
+    tell(
       'p3 proposes too, with ballot 6. A majority promises ballot 5 to p1, and then ballot 6 to p3.',
       of((run) => run.peers().filter(({ round }) => round === 'ballot 6').length === 3),
     ),
@@ -103,8 +103,8 @@ export const rivalProposers: Story = {
       'The others have promised ballot 6 in the meantime, so they refuse p1. A promise is not yet a lease.',
       of((run) => hasRole(run, 'supports p3') > 0),
     ),
-    emit('p1 gives up. No higher ballot has come in between, so a majority accepts p3.', isLed),
-    emit(
+    tell('p1 gives up. No higher ballot has come in between, so a majority accepts p3.', isLed),
+    tell(
       'p3 leads. Two majorities always share a peer, so the two proposers could not both have won.',
       of((run) => hasRole(run, 'supports p3') === 4),
     ),
@@ -122,11 +122,11 @@ export const drift: Story = {
     }),
   fromMs: 2800,
   steps: [
-    emit(
+    tell(
       'Leases need clocks that run alike. The clock of this leader runs at three quarters of the right speed.',
       isCut,
     ),
-    emit(
+    tell(
       'It is cut off. It will stop after one second, by its own clock.',
       of((run) => awake(run) === 2),
     ),
@@ -137,6 +137,6 @@ export const drift: Story = {
       'So it leads for a third longer than they wait. Mandate allows for a thousandth, and real clocks are better than that.',
       isLed,
     ),
-    emit('Now it has stopped as well. The token would have kept the resource safe even so.', isWhole),
+    tell('Now it has stopped as well. The token would have kept the resource safe even so.', isWhole),
   ],
 }

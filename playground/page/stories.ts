@@ -15,7 +15,7 @@ import {
   of,
   slow,
   split,
-  emit,
+  tell,
   yesOrNo,
 } from './story-parts.ts'
 
@@ -26,7 +26,7 @@ export const stories: readonly Story[] = [
     scenario: () => createScenario(),
     fromMs: 200,
     steps: [
-      emit(
+      tell(
         'Three processes have just started. Each waits for a leader, and each for another random time.',
         of((run) => hasRole(run, 'asks around') > 0),
       ),
@@ -37,15 +37,15 @@ export const stories: readonly Story[] = [
         'With its own vote, that is two of three: a majority. Two majorities always have a peer in common, so only one candidate can win.',
         of((run) => hasRole(run, 'keeps the log') > 0),
       ),
-      emit(
+      tell(
         'The winner keeps the log. All three now ask it for the same thing: to lead. It writes down who was first.',
         isLed,
       ),
-      emit(
+      tell(
         'A majority has stored that entry, so the leader is elected. The place of the entry in the log is its token.',
         of(({ resource }) => resource.newest !== null),
       ),
-      emit(
+      tell(
         'It shows the token with each write. The ring around it is its lease, which the others renew all the time.',
         of((run) => run.now > 1500),
       ),
@@ -57,8 +57,8 @@ export const stories: readonly Story[] = [
     scenario: () => createScenario({ actions: [crash(3000, '@holder', 4000)] }),
     fromMs: 2700,
     steps: [
-      emit('A leader works, and the others renew its lease. In a moment it will die.', lives('dead', 1)),
-      emit(
+      tell('A leader works, and the others renew its lease. In a moment it will die.', lives('dead', 1)),
+      tell(
         'It is gone, without a word. Its lease goes on draining.',
         of((run) => run.peers().some(({ life, lease }) => life === 'dead' && (lease?.rest ?? 1) < 0.6)),
       ),
@@ -69,11 +69,11 @@ export const stories: readonly Story[] = [
         'A leader that is cut off is just as silent, and it may still be working. So they wait until its lease must be over.',
         isLed,
       ),
-      emit(
+      tell(
         'The lease is over, a majority agrees, and another one leads. Its token is higher than the one before.',
         lives('dead', 0),
       ),
-      emit(
+      tell(
         'The old leader is back. It learns what it missed, and follows.',
         of((run) => new Set(run.peers().map(({ log }) => log?.committed)).size === 1),
       ),
@@ -89,11 +89,11 @@ export const stories: readonly Story[] = [
       }),
     fromMs: 1700,
     steps: [
-      emit('Five peers, and a leader that is about to die.', lives('dead', 1)),
-      emit('Four are left. They wait for the end of its lease.', isLed),
-      emit('Another one leads. It will die as well.', lives('dead', 2)),
-      emit('Three of five are left, which is still a majority.', isLed),
-      emit('They elect a third leader. It is the next to die.', lives('dead', 3)),
+      tell('Five peers, and a leader that is about to die.', lives('dead', 1)),
+      tell('Four are left. They wait for the end of its lease.', isLed),
+      tell('Another one leads. It will die as well.', lives('dead', 2)),
+      tell('Three of five are left, which is still a majority.', isLed),
+      tell('They elect a third leader. It is the next to die.', lives('dead', 3)),
       ask(
         'Two of five are left, and can reach each other. Will one of them lead?',
         yesOrNo,
@@ -101,8 +101,8 @@ export const stories: readonly Story[] = [
         'The three others could be alive elsewhere, and have a leader of their own. Two peers cannot rule that out.',
         lives('dead', 2),
       ),
-      emit('One is back. Three of five can agree again.', isLed),
-      emit(
+      tell('One is back. Three of five can agree again.', isLed),
+      tell(
         'No data was lost, and no two ever led at once.',
         of(({ now }) => now > 14_500),
       ),
@@ -114,8 +114,8 @@ export const stories: readonly Story[] = [
     scenario: () => createScenario({ seed: '29', peers: 4, actions: [slow, crash(3000, '@raft')] }),
     fromMs: 2900,
     steps: [
-      emit('Four peers with a slow network. The one that keeps the log is about to die.', lives('dead', 1)),
-      emit(
+      tell('Four peers with a slow network. The one that keeps the log is about to die.', lives('dead', 1)),
+      tell(
         'The others wait, each for a random time. Mostly one of them is clearly the first to ask for votes.',
         of((run) => hasRole(run, 'candidate') > 1),
       ),
@@ -126,7 +126,7 @@ export const stories: readonly Story[] = [
         'Four peers need three votes, and neither gets more than two. Both give up, and wait for another random time.',
         of((run) => run.peers().some(({ life, role }) => life === 'running' && role === 'keeps the log')),
       ),
-      emit('In the next term one is first, and wins. With fast messages this hardly ever happens.', isLed),
+      tell('In the next term one is first, and wins. With fast messages this hardly ever happens.', isLed),
     ],
   },
   pausedLeader,
@@ -138,7 +138,7 @@ export const stories: readonly Story[] = [
       createScenario({ peers: 5, actions: [split(2000, ['p1', 'p5'], ['p2', 'p3', 'p4'], 4000)] }),
     fromMs: 1800,
     steps: [
-      emit('Five peers. In a moment the network will break into two parts.', isCut),
+      tell('Five peers. In a moment the network will break into two parts.', isCut),
       ask(
         'The leader is in the part of two. Both parts are healthy. Can both have a leader?',
         yesOrNo,
@@ -146,9 +146,9 @@ export const stories: readonly Story[] = [
         'The leader needs the support of three to renew its lease, and can reach only one. It will have to stop.',
         isVacant,
       ),
-      emit('Its lease is over, so it has stopped by itself. Nobody had to tell it.', isLed),
-      emit('The part of three is a majority, and has a new leader.', isWhole),
-      emit(
+      tell('Its lease is over, so it has stopped by itself. Nobody had to tell it.', isLed),
+      tell('The part of three is a majority, and has a new leader.', isWhole),
+      tell(
         'The network is whole again. The old leader sees the higher token, and follows.',
         of(({ now }) => now > 7000),
       ),
@@ -160,12 +160,12 @@ export const stories: readonly Story[] = [
     scenario: () => createScenario({ actions: [split(2000, ['p1'], ['p2', 'p3'], 5000)] }),
     fromMs: 1800,
     steps: [
-      emit('One follower is about to lose its network.', isCut),
-      emit(
+      tell('One follower is about to lose its network.', isCut),
+      tell(
         'It receives nothing from a leader.',
         of((run) => hasRole(run, 'asks around') > 0),
       ),
-      emit(
+      tell(
         'It asks whether the others would vote for it, again and again. No question arrives. Watch its term.',
         isWhole,
       ),
@@ -176,7 +176,7 @@ export const stories: readonly Story[] = [
         'It only asked whether it could win, and kept its term. In plain Raft its term would have grown, and everybody would have had to vote again.',
         of((run) => hasRole(run, 'follower') === 2),
       ),
-      emit(
+      tell(
         'The leader has led all the time.',
         of(({ now }) => now > 7800),
       ),
@@ -194,7 +194,7 @@ export const stories: readonly Story[] = [
       }),
     fromMs: 1800,
     steps: [
-      emit(
+      tell(
         'The bully algorithm of 1982, with a quorum and without. The network will break into parts of two and three.',
         isCut,
       ),
@@ -205,13 +205,13 @@ export const stories: readonly Story[] = [
         'With a quorum, a leader needs three of five to renew its lease. This one reaches only two, so it will stop by itself.',
         isVacant,
       ),
-      emit('It has stopped, and the part of three may elect another one.', isLed),
-      emit(
+      tell('It has stopped, and the part of three may elect another one.', isLed),
+      tell(
         'The classic bully asks those whom it can reach, and needs nobody else.',
         of((run) => awake(run) === 2, 1),
       ),
-      emit('So each part has a leader, and both of them write.', isWhole),
-      emit(
+      tell('So each part has a leader, and both of them write.', isWhole),
+      tell(
         'The parts meet again, and of the two leaders the lower one stops.',
         of((run) => awake(run) === 1, 1),
       ),

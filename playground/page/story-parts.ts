@@ -63,7 +63,7 @@ export const isCut = of((run) => run.cuts().length > 0)
 
 // ---- steps --------------------------------------------------------------------------------------------------------------
 
-export const emit = (text: string, until: State): Step => ({ text, until })
+export const tell = (text: string, until: State): Step => ({ text, until })
 
 /** `text` explains the right answer, which is the one at the place `right`. */
 export const ask = (
