@@ -62,9 +62,7 @@ function send({ world, near, a }: Line, count: number): void {
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, index) => index + 1)
 const heard = ({ world }: Line): number[] =>
-  world.told
-    .filter((reported) => reported.includes('b hears'))
-    .map((reported) => Number(reported.split(' ').at(-1)))
+  world.told.filter((text) => text.includes('b hears')).map((text) => Number(text.split(' ').at(-1)))
 const struck = ({ world }: Line, fault: string): number => world.struck.get(fault) ?? 0
 const weather = ({ world }: Line, quality: Partial<RouteQuality>): void => {
   const route = world.network.route('a', 'b')
@@ -198,7 +196,7 @@ test('a machine without power neither ends nor refuses connections', async () =>
   send(one, 1)
   dial(one, 'b')
   await one.world.pass(1500)
-  expect(one.world.told.filter((reported) => !reported.includes('hears'))).toEqual([])
+  expect(one.world.told.filter((text) => !text.includes('hears'))).toEqual([])
   // After its restart the kernel does not know the connection.
   one.b.up = true
   send(one, 1)
@@ -215,7 +213,7 @@ test('a connection request gets no answer if either direction is cut', async () 
     one.world.network.route(from, to).cut()
     dial(one, 'b')
     await one.world.pass(5000)
-    expect(one.world.told.filter((reported) => reported.includes('dial'))).toEqual([])
+    expect(one.world.told.filter((text) => text.includes('dial'))).toEqual([])
   }
 })
 

@@ -18,7 +18,7 @@ const names = [
 interface AcceptorHistory {
   /** By instance, the session that got each ballot, and the highest reported one. */
   readonly given: Map<string, Map<number, string>>
-  readonly told: Map<string, number>
+  readonly reported: Map<string, number>
   /** By instance, the highest ballot that this run decided, or that an earlier run reported. */
   highest: Map<string, number>
   readonly decided: Set<string>
@@ -50,7 +50,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     this.#elections = new Map(plan.candidates.map(({ election }) => [electionInstance(election), election]))
     this.#acceptors = plan.peers.map(() => ({
       given: new Map(),
-      told: new Map(),
+      reported: new Map(),
       highest: new Map(),
       decided: new Set(),
       heardAt: new Map(),
@@ -81,7 +81,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
     if (reply.type !== 'promise' && reply.type !== 'accepted') return
     const { instance, ballot, type } = reply
     const history = this.#acceptors[place] as AcceptorHistory
-    const { given, told: reported } = history
+    const { given, reported } = history
     if (type === 'accepted') this.#remembers(place, history, { session, reply, disk })
     const ceiling = disk?.ceiling ?? 0
     this.ensure(ceiling >= ballot, 'ceiling-before-promise', () => {
@@ -100,7 +100,7 @@ export class PaxosClaims extends LeadershipClaims<(typeof names)[number]> {
   /** Reported promises of earlier runs still count. Promises that were only decided may be forgotten. */
   started(place: number): void {
     const history = this.#acceptors[place] as AcceptorHistory
-    history.highest = new Map(history.told)
+    history.highest = new Map(history.reported)
   }
 
   /**

@@ -33,7 +33,7 @@ export interface Stage {
 
 export function stage(quality: Partial<RouteQuality> = {}, coalescing = 0): Stage {
   const struck = new Map<string, number>()
-  const reported: string[] = []
+  const told: string[] = []
   const tally = (fault: string): void => void struck.set(fault, (struck.get(fault) ?? 0) + 1)
   const scheduler = new Scheduler(drainMicrotasks ?? (() => undefined), { began: () => undefined })
   const network = new Network({
@@ -48,8 +48,8 @@ export function stage(quality: Partial<RouteQuality> = {}, coalescing = 0): Stag
     scheduler,
     network,
     struck,
-    told: reported,
-    tell: (what) => void reported.push(`${Math.round(scheduler.now)} ${what}`),
+    told,
+    tell: (what) => void told.push(`${Math.round(scheduler.now)} ${what}`),
     add(name, { rate = 1, tickMs = 0 } = {}) {
       const process = new Incarnation(scheduler, name, 1, ++marks)
       const readings = { rate, tickMs, monotonicMs: 1000, wallMs: 500_000, bootMs: 2000 }

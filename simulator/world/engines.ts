@@ -52,7 +52,7 @@ export interface Seams {
 }
 
 export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
-  const { plan, machine, tell: emit, wholeLog } = seams
+  const { plan, machine, tell, wholeLog } = seams
   const { timing, tokenBase } = plan
   const logBytesMax = seams.isOlder ? OLDER_LOG_BYTES_MAX : plan.logBytesMax
   const peers = Object.fromEntries(peersOf(plan).map((name) => [name, name]))
@@ -62,12 +62,12 @@ export function driverOver(seams: Seams, env: BackendEnv): BackendDriver {
       const tap: PeerTap = {
         committed: (entries) => {
           wholeLog.learned(entries)
-          emit({ type: 'committed', entries })
+          tell({ type: 'committed', entries })
         },
         restored: (index, applied) =>
-          emit({ type: 'committed', entries: wholeLog.broughtBy(index, applied) }),
-        led: (term) => emit({ type: 'led', term }),
-        steppedDown: (term) => emit({ type: 'stepped-down', term }),
+          tell({ type: 'committed', entries: wholeLog.broughtBy(index, applied) }),
+        led: (term) => tell({ type: 'led', term }),
+        steppedDown: (term) => tell({ type: 'stepped-down', term }),
       }
       if (plan.expect !== undefined) return discovering(seams, plan.expect, tap, env)
       return new RaftDriver(
@@ -130,12 +130,12 @@ export function peersOf({ processes }: Plan): string[] {
 }
 
 function engineTap<Request extends EngineRequest, Reply extends EngineReply>(
-  emit: (reported: Reported) => void,
+  tell: (reported: Reported) => void,
 ): EngineTap<Request, Reply> {
   return {
-    asked: (from, request) => emit({ type: 'asked', from, request }),
-    answers: (to, reply) => emit({ type: 'answers', to, reply }),
-    asks: (to, request) => emit({ type: 'asks', to, request }),
+    asked: (from, request) => tell({ type: 'asked', from, request }),
+    answers: (to, reply) => tell({ type: 'answers', to, reply }),
+    asks: (to, request) => tell({ type: 'asks', to, request }),
   }
 }
 

@@ -221,7 +221,7 @@ export class World {
   // ---- what processes do --------------------------------------------------------------------------------------------
 
   #worldOf(process: Incarnation): PlaceWorld {
-    const emit = (reported: Reported): void => process.act(() => heard(reported))
+    const tell = (reported: Reported): void => process.act(() => heard(reported))
     const heard = (reported: Reported): void => {
       if (!process.alive) return
       if (reported.type === 'led') {
@@ -231,7 +231,7 @@ export class World {
       this.judge.tell(this.scheduler.now, process.process, process.run, reported)
     }
     return {
-      tell: emit,
+      tell,
       nextAttempt: () => ++this.#attempts,
       nextObserver: () => ++this.#observers,
       leads: (leadership) =>

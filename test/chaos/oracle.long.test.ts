@@ -4,8 +4,8 @@ import { judge, leadershipsOf } from './oracle.ts'
 
 /** A candidate with these reports. */
 function candidate(pid: number, ...lines: readonly Line[]): CandidateProcess {
-  const reported = (is: string): readonly Line[] => lines.filter((line) => line.is === is)
-  return { pid, id: `c${pid}`, told: reported } as unknown as CandidateProcess
+  const told = (is: string): readonly Line[] => lines.filter((line) => line.is === is)
+  return { pid, id: `c${pid}`, told } as unknown as CandidateProcess
 }
 const election = 'job'
 const led = (token: string, at: number, until: number): Line => ({

@@ -64,7 +64,7 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
     warden.on('message', ({ type }: FromWarden) => reported.push(type))
     const says = (type: FromWarden['type']) => expect.poll(() => reported).toContain(type)
     await says('ready')
-    return { warden, exited, told: reported, says }
+    return { warden, exited, reported, says }
   }
 
   it('starts no command after its deadline', async () => {
@@ -74,7 +74,7 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
   })
 
   it('kills the command at its deadline if the supervisor is silent', async () => {
-    const { warden, told: reported, says } = await startWarden()
+    const { warden, reported, says } = await startWarden()
     warden.send(startFor(HOUR_MS))
     warden.send({ type: 'deadline', deadline: deadlineAfter(readClocks(), 50) } satisfies ToWarden)
     await says('gone')
@@ -82,7 +82,7 @@ describe.runIf(process.platform === 'linux')('the warden', () => {
   })
 
   it('kills the command if its deadline has passed during a suspend', async () => {
-    const { warden, told: reported, says } = await startWarden()
+    const { warden, reported, says } = await startWarden()
     warden.send(startFor(HOUR_MS))
     await says('started')
     warden.kill('SIGUSR2')

@@ -185,7 +185,7 @@ describe('with a shared secret', () => {
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf({ secretFile: limited }) })
     for (const order of [{ bootstrap: true }, { bootstrap: false, recover: true }]) {
-      const ordering = orderReplica(peers['a']!, { connector, clock, question: { proposal: null, ...order } })
+      const ordering = orderReplica(peers['a']!, { connector, clock, request: { proposal: null, ...order } })
       await expect(ordering).rejects.toMatchObject({ code: 'FORBIDDEN' })
     }
 

@@ -68,10 +68,10 @@ it('a peer that reinitializes still waits for the lease of its unhealthy candida
   rmSync(stage.dataDir('b'), { recursive: true })
   await stage.peer(peers, 'b')
   const clock = systemClock()
-  const question = { proposal: null, bootstrap: false, recover: true }
+  const request = { proposal: null, bootstrap: false, recover: true }
   await eventually('a new cluster', async () => {
     for (const id of ['b', 'c'])
-      await orderReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, question })
+      await orderReplica(peers[id]!, { connector: tcpConnector({ clock }), clock, request })
     return c.failures.some(({ error }) => String(error).includes('reinitializes')) || undefined
   })
   await nextToken(c)

@@ -78,7 +78,7 @@ function listener() {
     refused: ({ code }) => reported.push(code),
     lostContact: () => reported.push('lost contact'),
   }
-  return { told: reported, on }
+  return { reported, on }
 }
 
 const deletion = { type: 1, kv: { modRevision: 7n } } as unknown as WatchResponse['events'][number]
@@ -97,7 +97,7 @@ it('accepts whatever watch ids the server chooses', async () => {
   streams[0]?.tell({ watchId: 0n, created: true })
   streams[0]?.tell({ watchId: 0n, events: [deletion] })
   await clock.advanceAsync(0)
-  expect([first.told, second.told]).toEqual([[], ['deleted']])
+  expect([first.reported, second.reported]).toEqual([[], ['deleted']])
   hub.close()
 })
 
@@ -115,7 +115,7 @@ it('does not request watches that were closed while they waited', async () => {
 
 it('reports to the listener that a proxy has answered its watch with HTTP 404', async () => {
   const { clock, server, hub } = stage()
-  const { told: reported, on } = listener()
+  const { reported, on } = listener()
   server.knowsWatch = false
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
@@ -125,7 +125,7 @@ it('reports to the listener that a proxy has answered its watch with HTTP 404', 
 
 it("reports missed events if the store's revision has gone backwards", async () => {
   const { clock, streams, hub } = stage()
-  const { told: reported, on } = listener()
+  const { reported, on } = listener()
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
   const header = { revision: 2n } as WatchResponse['header']
@@ -137,7 +137,7 @@ it("reports missed events if the store's revision has gone backwards", async () 
 
 it('delivers a deletion once, and reports missed events after a compaction', async () => {
   const { clock, streams, hub } = stage()
-  const { told: reported, on } = listener()
+  const { reported, on } = listener()
   hub.watch(target('a/1'), on)
   await clock.advanceAsync(0)
   const olderPut = { type: 0, kv: { modRevision: 6n } } as unknown as typeof deletion
@@ -153,7 +153,7 @@ it('delivers a deletion once, and reports missed events after a compaction', asy
 describe('a watch that is refused at once, in an answer without a watch id', () => {
   it('is requested again on a new stream with a new login if the auth token had expired', async () => {
     const { clock, streams, failures, hub } = stage()
-    const { told: reported, on } = listener()
+    const { reported, on } = listener()
     hub.watch(target('a/1'), listener().on)
     await clock.advanceAsync(0)
     streams[0]?.tell({ watchId: 0n, created: true })
@@ -183,7 +183,7 @@ describe('a watch that is refused at once, in an answer without a watch id', () 
     streams[0]?.tell({ watchId: -1n, created: true, canceled: true, cancelReason })
     streams[0]?.tell({ watchId: 0n, events: [deletion] })
     await clock.advanceAsync(0)
-    expect([first.told, second.told]).toEqual([['deleted'], ['FORBIDDEN']])
+    expect([first.reported, second.reported]).toEqual([['deleted'], ['FORBIDDEN']])
     expect(streams).toHaveLength(1)
     hub.close()
   })
@@ -204,7 +204,7 @@ describe('closing the last watch and opening another at the same instant', () =>
 
   it('keeps checking for a silent connection', async () => {
     const { clock, failures, server, hub } = stage()
-    const { told: reported, on } = listener()
+    const { reported, on } = listener()
     const first = hub.watch(target('a/1'), listener().on)
     await clock.advanceAsync(0)
     first.close()
@@ -223,7 +223,7 @@ describe('closing the last watch and opening another at the same instant', () =>
 
 it('moves on from a server that cannot serve reads, and tells its listeners to reread their keys', async () => {
   const { clock, streams, failures, server, hub } = stage()
-  const { told: reported, on } = listener()
+  const { reported, on } = listener()
   hub.watch(target('a/1'), on)
   Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: request timed out') })
   await clock.advanceAsync(1.5 * checkMs)
@@ -235,7 +235,7 @@ it('moves on from a server that cannot serve reads, and tells its listeners to r
 
 it('keeps a watch whose user has lost read permission', async () => {
   const { clock, streams, server, hub } = stage()
-  const { told: reported, on } = listener()
+  const { reported, on } = listener()
   hub.watch(target('a/1'), on)
   Object.assign(server, { answers: false, error: new WatchEnded('etcdserver: permission denied') })
   await clock.advanceAsync(10 * checkMs)

@@ -20,25 +20,25 @@ function sessionWithoutSocket() {
   })
   folder.prepare()
   folder.make(folder.at('sessions', session))
-  return { folder, clock, look: () => liveness.of(session) }
+  return { folder, clock, check: () => liveness.of(session) }
 }
 
 function sessionWithWarden(agoMs: number) {
-  const { folder, clock, look: check } = sessionWithoutSocket()
+  const { folder, clock, check } = sessionWithoutSocket()
   const place = placeOf('elections', 'e')
   folder.put(folder.at('sessions', session, 'guard'), '1000')
   folder.put(folder.at('elections', 'README'), '')
   folder.take(place, session)
   folder.keep(join('sessions', session, 'guard'), clock.wallMs() - 60_000)
   folder.keep(join(place, session), clock.wallMs() - agoMs)
-  return { folder, clock, look: check }
+  return { folder, clock, check }
 }
 
 it.each([
   [500, 'ending'],
   [1500, 'gone'],
 ])('a session with a warden but without a socket that was renewed %i ms ago is %s', async (agoMs, state) => {
-  expect(await sessionWithWarden(agoMs).look()).toBe(state)
+  expect(await sessionWithWarden(agoMs).check()).toBe(state)
 })
 
 it.each([
@@ -47,7 +47,7 @@ it.each([
 ] as const)(
   'a session with a warden is gone after its lease, even if %s fails once',
   async (method, state) => {
-    const { folder, clock, look: check } = sessionWithWarden(500)
+    const { folder, clock, check } = sessionWithWarden(500)
     vi.spyOn(folder, method).mockImplementationOnce(() => {
       throw Object.assign(new Error('too many open files'), { code: 'EMFILE' })
     })
@@ -59,16 +59,16 @@ it.each([
 
 describe.runIf(process.platform === 'linux')('a session is alive although', () => {
   async function listeningSession(accept: (socket: Socket) => void) {
-    const { folder, clock, look: check } = sessionWithoutSocket()
+    const { folder, clock, check } = sessionWithoutSocket()
     const path = folder.at('sessions', session, 'socket')
     const server = createServer(accept).listen({ path, backlog: 1 })
     onTestFinished(() => void server.close())
     await once(server, 'listening')
-    return { path, clock, look: check }
+    return { path, clock, check }
   }
 
   it('its backlog is full, as that of a frozen process becomes', async () => {
-    const { path, look: check } = await listeningSession(() => undefined)
+    const { path, check } = await listeningSession(() => undefined)
     // The server accepts none of these before the next turn of the event loop.
     const queued = Array.from({ length: 8 }, () => connect(path).on('error', () => undefined))
     onTestFinished(() => queued.forEach((socket) => socket.destroy()))
@@ -76,7 +76,7 @@ describe.runIf(process.platform === 'linux')('a session is alive although', () =
   })
 
   it('it hangs up without a greeting, as a process without descriptors does', async () => {
-    const { clock, look: check } = await listeningSession((socket) => socket.destroy())
+    const { clock, check } = await listeningSession((socket) => socket.destroy())
     await check()
     // The timer for the next attempt is set when the connection has closed.
     await expect.poll(() => clock.pendingTimers()).toBe(1)

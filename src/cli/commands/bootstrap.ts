@@ -61,7 +61,7 @@ export async function found(
   const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
   const lookUp = lookUpOf(description.discover)
   const poll = async () => {
-    const options = { connector, clock, question: { proposal: null, bootstrap: false } }
+    const options = { connector, clock, request: { proposal: null, bootstrap: false } }
     return askReplicas(await lookUp(), options)
   }
   const view = await poll()
@@ -84,7 +84,7 @@ export async function found(
     return not(
       `${replicas.length} of ${expect} replicas run: start the others, or restart all with a lower \`expect\`. If they still form no cluster, run \`mandate bootstrap\` again`,
     )
-  await orderReplica(founder.address, { connector, clock, question: { proposal: null, bootstrap: true } })
+  await orderReplica(founder.address, { connector, clock, request: { proposal: null, bootstrap: true } })
   // A new cluster starts only after the leases of any earlier cluster have expired.
   let waitMs = 0
   let seen = replicas

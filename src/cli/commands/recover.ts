@@ -77,7 +77,7 @@ async function recoverWith(
     const clock = systemClock()
     const connector = tcpConnector({ clock, credentials: credentialsOf(description) })
     const request = { proposal: null, bootstrap: false, recover: true }
-    const options = { connector, clock, question: request, engine: engineOf(backend) }
+    const options = { connector, clock, request, engine: engineOf(backend) }
     const giveUp = (peers: readonly string[]) =>
       Promise.all(peers.map((peer) => orderReplica(backend.peers[peer] ?? '', options)))
     await giveUp(left)

@@ -24,9 +24,9 @@ export function report(command: OperatorCommand, result: HandOver, json: boolean
 
 /** The result as JSON fields. */
 export function factsOf({ election, wanted }: OperatorCommand, result: HandOver): object {
-  const { outcome, from, to, told: reported, waiting } = result
+  const { outcome, from, to, told, waiting } = result
   const token = from?.token ?? null
-  return { at: Date.now(), election, outcome, from, to, token, wanted, told: reported, waiting }
+  return { at: Date.now(), election, outcome, from, to, token, wanted, told, waiting }
 }
 
 export function codeOf({ outcome }: HandOver): number {
@@ -48,7 +48,7 @@ export function codeOf({ outcome }: HandOver): number {
 
 /** The result as a sentence. */
 export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand, result: HandOver): string {
-  const { outcome, from, to, told: reported, waiting } = result
+  const { outcome, from, to, told, waiting } = result
   const before = from === null ? '' : described(from)
   switch (outcome) {
     case 'done':
@@ -71,7 +71,7 @@ export function sentence({ election, wanted, ifToken, waitMs }: OperatorCommand,
       return `${before} resigned, but '${wanted}' did not take over; ${present(result)}`
     case 'late': {
       const waited = formatDuration(waitMs)
-      if (reported)
+      if (told)
         return `${before} received the request, but has not stopped within ${waited}; it resigns as soon as it has`
       return (
         `${before} did not answer within ${waited}, and was not seen to end. ` +

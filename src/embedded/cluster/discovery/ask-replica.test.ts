@@ -15,7 +15,7 @@ it('gives a distant replica a second for each round trip', async () => {
     },
   }
   const answered = vi.fn()
-  void askReplica('a:1', { connector, clock, question: { proposal: null, bootstrap: false } }).then(answered)
+  void askReplica('a:1', { connector, clock, request: { proposal: null, bootstrap: false } }).then(answered)
   await clock.advanceAsync(2100)
   expect(answered).not.toHaveBeenCalled()
   await clock.advanceAsync(200)

@@ -15,7 +15,7 @@ const MAX_QUEUED_BYTES = 64 * 1024
 export interface DiscoveryOptions {
   readonly connector: Connector
   readonly clock: Clock
-  readonly question: DiscoveryRequest
+  readonly request: DiscoveryRequest
   /** The engine of the peer at the address. Only Raft supports discovery. @default 'raft' */
   readonly engine?: EngineName
 }
@@ -38,7 +38,7 @@ export async function orderReplica(address: string, options: DiscoveryOptions): 
 
 export function askReplica(
   address: string,
-  { connector, clock, question: request, engine }: DiscoveryOptions,
+  { connector, clock, request, engine }: DiscoveryOptions,
 ): Promise<Answer> {
   return new Promise((resolve) => {
     const finish = (answer: Answer): void => {

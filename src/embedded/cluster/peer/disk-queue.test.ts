@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { manualClock } from '../../../testing/manual-clock.ts'
 import { DiskQueue } from './disk-queue.ts'
 
-/** `written` collects a function for each write, which completes it. `told` collects the reports. */
+/** `written` collects a function for each write, which completes it. `reported` collects the reports. */
 function setUp() {
   const written: (() => void)[] = []
   const storage = { append: (_: readonly string[], done: () => void) => void written.push(done) } as never
@@ -16,13 +16,13 @@ function setUp() {
   return {
     written,
     clock,
-    told: reported,
+    reported,
     queue: new DiskQueue<string>(storage, clock, (task) => task(), events),
   }
 }
 
 it('sends a message whose record is durable, even behind one that waits for a later record', () => {
-  const { written, told: reported, queue } = setUp()
+  const { written, reported, queue } = setUp()
   for (const sequence of [1, 2]) {
     queue.write('engine', sequence, [`record ${sequence}`])
     queue.flush()
@@ -36,7 +36,7 @@ it('sends a message whose record is durable, even behind one that waits for a la
 })
 
 it('reports a write that hangs once, but not at the first check after a stall', () => {
-  const { written, clock, told: reported, queue } = setUp()
+  const { written, clock, reported, queue } = setUp()
   const problemAfter = (ms: number): string | undefined => {
     clock.advance(ms)
     queue.flush()
@@ -53,7 +53,7 @@ it('reports a write that hangs once, but not at the first check after a stall', 
 })
 
 it('reports three slow writes in a row once, and not the writes that one stall delays', () => {
-  const { written, clock, told: reported, queue } = setUp()
+  const { written, clock, reported, queue } = setUp()
   const writeSlowly = (writes: number): void => {
     for (let count = 0; count < writes; count++) {
       queue.note('record')

@@ -22,11 +22,11 @@ function stage() {
   )
   const ask = (election: string) =>
     requests.ask({ election, memo: {}, signal: undefined, timeoutMs: 1000, connectedMs: undefined })
-  return { clock, link, peer, unreachable, questions: requests, ask }
+  return { clock, link, peer, unreachable, requests, ask }
 }
 
 it('requests that overlap share a link, which closes after the last answer', async () => {
-  const { clock, link, peer, questions: requests, ask } = stage()
+  const { clock, link, peer, requests, ask } = stage()
   const jobs = ask('jobs')
   peer.up()
   const mails = ask('mails')
@@ -42,7 +42,7 @@ it('requests that overlap share a link, which closes after the last answer', asy
 })
 
 it('a link that left a request unanswered takes no new one, because it may be dead', async () => {
-  const { clock, peer, questions: requests, ask } = stage()
+  const { clock, peer, requests, ask } = stage()
   const first = ask('jobs')
   peer.up()
   await clock.advanceAsync(500)

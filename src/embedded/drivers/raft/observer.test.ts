@@ -32,14 +32,14 @@ function scene(timeoutMs: number | null = null) {
     })
   }
   observe('job', reported)
-  return { clock, observer, observe, gateway, sent, told: reported, left }
+  return { clock, observer, observe, gateway, sent, reported, left }
 }
 
 const observed = (token: bigint) =>
   ({ type: 'observed', id: 1, state: { is: 'led', id: 'a', token, metadata: {} } }) as const
 
 it('asks again after each change of gateway, and never reports an older leader', () => {
-  const { gateway, sent, told: reported } = scene()
+  const { gateway, sent, reported } = scene()
   gateway.up()
   gateway.message(observed(7n))
   gateway.down('connection closed')
@@ -52,7 +52,7 @@ it('asks again after each change of gateway, and never reports an older leader',
 })
 
 it('reports once that the state is unknown when no peer answers, also to later observers', async () => {
-  const { gateway, told: reported, observe } = scene()
+  const { gateway, reported, observe } = scene()
   gateway.down('no peer answers')
   gateway.down('no peer answers')
   expect(reported).toEqual(['unknown'])
@@ -72,7 +72,7 @@ it('changes its gateway when that one does not know the state', () => {
 })
 
 it('notices when the only gateway is silent, and when it answers again', () => {
-  const { clock, gateway, sent, told: reported, left, observer } = scene(100)
+  const { clock, gateway, sent, reported, left, observer } = scene(100)
   gateway.up()
   gateway.message(observed(7n))
   clock.advance(150)
@@ -88,7 +88,7 @@ it('notices when the only gateway is silent, and when it answers again', () => {
 })
 
 it('leaves a peer without data, and asks it again once it has a term', () => {
-  const { clock, gateway, sent, told: reported, left } = scene(100)
+  const { clock, gateway, sent, reported, left } = scene(100)
   const answer = (term: number): void => {
     clock.advance(100)
     gateway.message({ type: 'status', id: 0, status: { peer: 'a', term } as never })

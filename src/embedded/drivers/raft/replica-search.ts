@@ -86,7 +86,7 @@ export class ReplicaSearch {
     const { connector, clock, lookUp } = this.#options
     const named = await answerWithin(lookUp(), [], { clock, ms: GOODBYE_LOOK_UP_MS }).catch(() => [])
     const request = { proposal: null, bootstrap: false, news: { storageId, isStopping: true } }
-    await askReplicas([...addresses, ...named], { connector, clock, question: request })
+    await askReplicas([...addresses, ...named], { connector, clock, request })
   }
 
   /** An old address may belong to another cluster by now. That is a mistake only if `discover` names it. */
@@ -142,7 +142,7 @@ export class ReplicaSearch {
       return answer
     }
     const request = { proposal, bootstrap: false }
-    return settledOrAborted(askReplicas(addresses, { connector, clock, question: request }, ask), signal)
+    return settledOrAborted(askReplicas(addresses, { connector, clock, request }, ask), signal)
   }
 
   /** A deleted pod's address stays silent, so only one search waits for it. A late answer makes searches wait again. */

@@ -77,12 +77,12 @@ function openSession(
   }
   const answer = (number: number, ...results: readonly RequestResult[]): Promise<void> =>
     emit({ type: 'results', session: key, number, results })
-  return { session, key, story, batches, tell: emit, answer, campaign }
+  return { session, key, story, batches, emit, answer, campaign }
 }
 
 describe('a Raft session', () => {
   it("does not mistake a cancelled campaign's answer or grant for those of the next one", async () => {
-    const { session, key, story, batches, tell: emit, answer, campaign } = openSession()
+    const { session, key, story, batches, emit, answer, campaign } = openSession()
     const first = campaign('first')
     await microtasks()
     first.cancel()
@@ -118,7 +118,7 @@ describe('a Raft session', () => {
 
   it('ignores messages for the session before it on the same gateway', async () => {
     const earlier = openSession(1)
-    const { session, key, story, tell: emit, answer, campaign } = openSession(2)
+    const { session, key, story, emit, answer, campaign } = openSession(2)
     campaign('candidate')
     await microtasks()
     await answer(1, { is: 'queued' })

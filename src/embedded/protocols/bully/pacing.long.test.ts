@@ -6,9 +6,9 @@ import { SmallWorld } from '../../../../test/support/bully/small-world.ts'
 const names = Array.from({ length: 3 * ROUNDS_MAX }, (_, index) => `e${index}`)
 
 describe.each([
-  { kind: 'with a quorum', World: SmallWorld, question: 'ask' },
-  { kind: 'without a quorum', World: ClassicWorld, question: 'election' },
-])('hundreds of elections at once, $kind', ({ World, question: request }) => {
+  { kind: 'with a quorum', World: SmallWorld, request: 'ask' },
+  { kind: 'without a quorum', World: ClassicWorld, request: 'election' },
+])('hundreds of elections at once, $kind', ({ World, request }) => {
   function campaigning() {
     const world = new World({ peers: 3 })
     world.run(400)

@@ -14,10 +14,10 @@ function watching() {
     heardFrom(observer, from, reply, now)
 }
 
-const acknowledged = (sentCount: number): PaxosReply => ({
+const acknowledged = (told: number): PaxosReply => ({
   type: 'keepalive-ack',
   sequence: 1,
-  told: sentCount,
+  told,
   ...tie,
 })
 const state: PaxosReply = { type: 'state', instance, version: 1, owner, unsure: false, ...tie }

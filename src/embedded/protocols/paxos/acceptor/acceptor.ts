@@ -78,11 +78,10 @@ function onKeepalive(acceptor: Acceptor, from: Address, { sequence, leaseMs }: R
   const session = heard(acceptor, from, leaseMs)
   // Persist the session's lease now, so that its first win does not have to wait for the disk.
   cover(acceptor, { ballot: 0, leaseMs })
-  const sentCount = session.notificationsSent
   reply(acceptor, from, {
     type: 'keepalive-ack',
     sequence,
-    told: sentCount,
+    told: session.notificationsSent,
     ...supportEpochOf(acceptor, session),
   })
 }

@@ -41,12 +41,11 @@ export function sendFree(acceptor: Acceptor, instance: Instance, entry: Entry): 
   for (const [rank, { address }] of next.entries()) {
     const session = acceptor.sessions.get(address.session)
     if (session === undefined) continue
-    const sentCount = session.notificationsSent + 1
     sendNotification(acceptor, session, {
       type: 'free',
       instance,
       rank,
-      told: sentCount,
+      told: session.notificationsSent + 1,
       ...supportEpochOf(acceptor, session),
     })
   }

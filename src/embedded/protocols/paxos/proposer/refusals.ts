@@ -26,14 +26,14 @@ export function onSuperseded(proposer: Proposer, { instance, token }: Reply<'sup
 }
 
 export function onHeld(proposer: Proposer, from: PeerId, reply: Reply<'held'>): void {
-  const { instance, ballot, by, silentMs, told: reported } = reply
+  const { instance, ballot, by, silentMs, told } = reply
   const { effects, acceptors, options } = proposer
   const campaign = proposer.campaigns.get(instance)
   if (campaign === undefined) return leaveQueue(proposer, from, instance)
   const { round, phase, exclusivity, blockedBy, askedAt } = campaign
   if (round?.ballot !== ballot || round.promised.has(from)) return
   // A newer message has overtaken this answer. The instance may be free, and the acceptor would not report that again.
-  if (reported < (acceptors.get(from)?.newest ?? 0)) return repeatRound(proposer, campaign, from)
+  if (told < (acceptors.get(from)?.newest ?? 0)) return repeatRound(proposer, campaign, from)
   proposer.top = Math.max(proposer.top, by.token)
   if (phase === 'held') {
     blockedBy.add(from)
@@ -51,15 +51,11 @@ export function onHeld(proposer: Proposer, from: PeerId, reply: Reply<'held'>): 
   refuse(proposer, campaign, from, { ballot, is: 'held' })
 }
 
-export function onFree(
-  proposer: Proposer,
-  from: PeerId,
-  { instance, rank, told: reported }: Reply<'free'>,
-): void {
+export function onFree(proposer: Proposer, from: PeerId, { instance, rank, told }: Reply<'free'>): void {
   const view = proposer.acceptors.get(from)
   if (view !== undefined) {
     view.notificationCount += 1
-    view.newest = Math.max(view.newest, reported)
+    view.newest = Math.max(view.newest, told)
   }
   const campaign = proposer.campaigns.get(instance)
   if (campaign === undefined) return leaveQueue(proposer, from, instance)

@@ -13,16 +13,16 @@ export const REPEATED_AT_ONCE = 512
 export function onAcknowledged(
   proposer: Proposer,
   from: PeerId,
-  { sequence, told: reported }: Reply<'keepalive-ack'>,
+  { sequence, told }: Reply<'keepalive-ack'>,
 ): void {
   const view = proposer.acceptors.get(from)
   if (view === undefined || sequence > proposer.holder.lastSequence) return
   countOn(proposer, from, view, sequence)
   for (const campaign of [...proposer.proposing]) winIfDue(proposer, campaign)
-  view.newest = Math.max(view.newest, reported)
+  view.newest = Math.max(view.newest, told)
   // Notifications were lost, or were merely reordered with this reply, in which case asking again does no harm.
-  if (reported !== view.notificationCount) {
-    view.notificationCount = reported
+  if (told !== view.notificationCount) {
+    view.notificationCount = told
     for (const campaign of proposer.campaigns.values()) {
       if (campaign.phase === 'waiting') beginRound(proposer, campaign)
       else askAgain(proposer, campaign, from)
