@@ -8,11 +8,11 @@ export function documentedExample<Exports>(page: string, heading: string): Promi
   return importWithSources(page + heading, documentedCode(page, heading))
 }
 
-/** The first `ts` block after `heading` of a page. */
-export function documentedCode(page: string, heading: string): string {
+/** The first block in `language` after `heading` of a page. */
+export function documentedCode(page: string, heading: string, language = 'ts'): string {
   const text = readFileSync(new URL(`docs/${page}.md`, root), 'utf8')
   const section = text.slice(text.indexOf(heading))
-  const example = /^```ts\n([\s\S]*?)^```$/m.exec(section)?.[1]
+  const example = new RegExp(`^\`\`\`${language}\\n([^]*?)^\`\`\`$`, 'm').exec(section)?.[1]
   if (!text.includes(heading) || example === undefined)
     throw new Error(`docs/${page}.md has no example ${heading}`)
   return example

@@ -1,5 +1,6 @@
-import { afterAll, beforeAll } from 'vitest'
+import { afterAll, beforeAll, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
+import { documentedCode } from '../../conformance/documented-example.ts'
 import { testRecipes } from '../recipes.ts'
 import { RedisServer } from '../redis.ts'
 
@@ -11,3 +12,19 @@ beforeAll(async () => {
 afterAll(() => server.close())
 
 testRecipes(() => redis({ database: server.url, leaseMs: 5000, onBackgroundFailure: () => undefined }))
+
+it.each([
+  { former: 9n, newer: 10n },
+  { former: 2n ** 60n, newer: 2n ** 60n + 1n },
+])(
+  'the fencing script lets token $former write twice, and refuses it after $newer',
+  async ({ former, newer }) => {
+    const script = documentedCode('guides/fencing', '### Redis', 'lua')
+    const write = (token: bigint | undefined) =>
+      server.operator.eval(script, 2, `{${former}}:fence`, `{${former}}:invoices`, String(token))
+    await expect(write(undefined)).rejects.toThrow('invalid token')
+    expect([await write(former), await write(former), await write(newer)]).toEqual([1, 2, 3])
+    await expect(write(former)).rejects.toThrow('stale token')
+    expect(await write(newer)).toBe(4)
+  },
+)
