@@ -1,11 +1,13 @@
 import type { BackendEnv, Guarantee, LossReason } from '../contract/backend.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
+import { endlessWork } from './endless.ts'
 import { isAbort, type AnyWork } from './run-work.ts'
 
 export interface StartOptions<G extends Guarantee = 'linearizable'> {
   /**
-   * Called each time this candidate is elected. The leadership continues after it returns. If it throws or rejects, the
-   * error is reported, and the candidate resigns and campaigns again after a back-off.
+   * Called each time this candidate is elected. Unless it is `endless`, the leadership continues after it returns. If it
+   * throws or rejects, the error is reported, and the candidate resigns and campaigns again after a back-off.
    */
   readonly onElected?: ((leadership: LeadershipOf<G>) => unknown) | undefined
   /**
@@ -15,13 +17,28 @@ export interface StartOptions<G extends Guarantee = 'linearizable'> {
   readonly onLost?: ((reason: LossReason) => unknown) | undefined
   /** How long a release waits for the promises of both callbacks, in ms. @default the lease */
   readonly drainMs?: number | undefined
+  /**
+   * Says that `onElected`, which is then required, stays pending for the whole leadership, like a consumer of a socket.
+   * If it returns earlier, it runs again as if it had thrown. A return after 10 s is routine and does not count as failing.
+   * @default false
+   */
+  readonly endless?: boolean | undefined
 }
 
-/** Turns the callbacks of `start()` into work for `lead()` that lasts as long as the leadership. */
+/**
+ * Turns the callbacks of `start()` into work for `lead()` that lasts as long as the leadership.
+ * @throws INVALID_OPTIONS
+ */
 export function workOf<G extends Guarantee>(
-  { onElected, onLost }: StartOptions<G>,
+  { onElected, onLost, endless }: StartOptions<G>,
   env: BackendEnv,
 ): AnyWork<void> {
+  let elected = onElected
+  if (endless === true) {
+    if (onElected === undefined)
+      throw invalidOption('onElected', onElected, 'a function, because endless is true')
+    elected = endlessWork(onElected, env.clock)
+  }
   return async (leadership) => {
     const report = (callback: string, error: unknown): void => {
       if (isAbort(error, leadership.signal)) return
@@ -33,7 +50,7 @@ export function workOf<G extends Guarantee>(
     }
     const begin = async (): Promise<void> => {
       try {
-        await onElected?.(leadership as unknown as LeadershipOf<G>)
+        await elected?.(leadership as unknown as LeadershipOf<G>)
       } catch (error) {
         if (leadership.isValid()) leadership.fail(error)
         else report('onElected', error)

@@ -170,3 +170,18 @@ it('work that ignores its signal keeps the drain waiting, even after the release
   expect(a.machine.led).toEqual([])
   await settled(Promise.all([a.election.close(), b.election.close()]))
 })
+
+it('takes endless work that returns because of a drain for no failure', async () => {
+  const { clock, a } = twoMachines()
+  const errors: unknown[] = []
+  void a.election.lead(({ lost }) => lost, {
+    endless: true,
+    onError: (error) => (errors.push(error), 'retry'),
+  })
+  await clock.advanceAsync(100)
+  expect(a.election.isLeader).toBe(true)
+  a.machine.set(true)
+  await clock.advanceAsync(2000)
+  expect(a.election.state).toMatchObject({ type: 'waiting', reason: 'drained' })
+  expect(errors).toEqual([])
+})

@@ -36,7 +36,7 @@ export interface Election<G extends Guarantee = 'linearizable'> {
   readonly leadership: LeadershipOf<G> | undefined
   /**
    * The last known leader, without a request. It is kept up to date while `start()` runs, and may be stale during an
-   * outage. Undefined if the election is vacant, or if nothing is known.
+   * outage. Undefined if the election is vacant, or if nothing is known, as on a standby under `lead()`.
    */
   readonly leader: LeaderOf<G> | undefined
   /** Whether this candidate leads, waits or is failing, since when and why. It makes no request, so it suits health checks. */
@@ -66,7 +66,8 @@ export interface Election<G extends Guarantee = 'linearizable'> {
    * reported and retried. Once the backend has worked, so is every other error of the store, such as rejected
    * credentials.
    *
-   * Work that ignores its signal keeps running: see `drainMs`.
+   * Once `work` has returned, this candidate no longer campaigns, so declare a consumer `endless`. Work that ignores its
+   * signal keeps running: see `drainMs`.
    * @throws the error of `work` if `onError` returned `stop`; CLOSED; DUPLICATE_ID; refusals at the start, such as
    * UNAUTHORIZED
    */

@@ -16,6 +16,7 @@ import { campaign, HINTS, ON_RIVAL } from './campaign.ts'
 import type { Entry } from './candidacy.ts'
 import type { CampaignContext, CampaignOptions, OwnCampaignOptions } from './campaign.ts'
 import { DrainedCandidate } from './drained-candidate.ts'
+import { endlessWork } from './endless.ts'
 import { HealthWatch } from './health.ts'
 import { checkLeadOptions, leadUntilDone } from './lead.ts'
 import type { LeadOptions, Work, WorkListener } from './lead.ts'
@@ -76,6 +77,8 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   readonly #source: StateSource
   #background: BackgroundCampaign | undefined
   #campaigning = false
+  /** Whether the campaign belongs to `lead()` or `start()`, and so outlasts a leadership. */
+  #isLooping = false
   #closing: Promise<void> | undefined
 
   constructor(
@@ -119,6 +122,10 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   }
 
   get leader(): LeaderOf<G> | undefined {
+    if (this.#isLooping && this.#background === undefined && !this.isLeader)
+      this.settings.advise(
+        'under lead(), election.leader is undefined on a standby: use start() or current()',
+      )
     const observed = this.#background?.leader
     // This candidate knows better than an observer whether it leads, but the observer has the newest metadata.
     const isOwn = observed !== undefined && observed.id === this.candidateId
@@ -137,14 +144,16 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   }
 
   readonly lead = async <T>(asked: Work<T, G>, options: LeadOptions = {}): Promise<T | undefined> => {
-    const signal = signalOf(options, ['signal', 'onError', 'drainMs'])
+    const signal = signalOf(options, ['signal', 'onError', 'drainMs', 'endless'])
     checkLeadOptions(asked, options)
     const work: AnyWork<T> = (leadership) => asked(leadership as unknown as LeadershipOf<G>)
-    return this.#leadUntilDone(work, { signal, onError: options.onError, drainMs: options.drainMs })
+    const { onError, drainMs, endless = false } = options
+    const run = endless ? endlessWork(work, this.settings.env.clock) : work
+    return this.#leadUntilDone(run, { signal, onError, drainMs, endless })
   }
 
   readonly start = async (options: StartOptions<G> = {}): Promise<void> => {
-    checkKeys(options, ['onElected', 'onLost', 'drainMs'], '')
+    checkKeys(options, ['onElected', 'onLost', 'drainMs', 'endless'], '')
     checkCallback('onElected', options.onElected)
     checkCallback('onLost', options.onLost)
     const work = workOf(options, this.settings.env)
@@ -235,7 +244,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
 
   /** Keeps the final error in `state`, because the process may carry on without a candidate. */
   async #leadUntilDone<T>(work: AnyWork<T>, options: LeadOptions): Promise<T | undefined> {
-    const { signal, onError, drainMs = this.settings.leaseMs } = options
+    const { signal, onError, endless = false, drainMs = this.settings.leaseMs } = options
     this.#refuseUnlessIdle()
     let workError: unknown
     const decide: LeadOptions['onError'] =
@@ -245,9 +254,11 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
         const listener = this.#listenerOf?.(this.settings)
         // It closes while the work drains, so that a shutdown during an outage does not wait for two releases in turn.
         const unlisten = onAbort(stop, () => void listener?.close())
+        this.#isLooping = true
         try {
-          return await leadUntilDone(this, { work, onError: decide, drainMs, stop, listener })
+          return await leadUntilDone(this, { work, onError: decide, drainMs, endless, stop, listener })
         } finally {
+          this.#isLooping = false
           unlisten()
           await listener?.close()
         }

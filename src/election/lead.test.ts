@@ -369,6 +369,9 @@ describe('what lead() reports', () => {
     ['a timer', 1, setTimeout(() => undefined, 0)],
     ['a cron task', 1, { start: () => undefined, stop: () => undefined }],
     ['a list of promises', 1, [new Promise(() => undefined)]],
+    ['an RxJS Subscription', 1, { unsubscribe: () => undefined }],
+    ['a BullMQ Worker', 1, { run: (): void => undefined, pause: (): void => undefined }],
+    ['a stream', 0, { pipe: (): void => undefined, pause: (): void => undefined }],
     ['nothing', 0, undefined],
     ['a result', 0, 'done'],
   ])('no failure for work that returns %s, and %i lines of advice', async (_, lines, value) => {
@@ -378,6 +381,27 @@ describe('what lead() reports', () => {
     await result
     expect(warnings).toHaveLength(lines)
     expect(arbiter.reports).toEqual([])
+  })
+
+  it('advice, once, to a standby that reads election.leader, but not to a leader', async () => {
+    const { arbiter, election, clock, win, warnings } = scripted()
+    expect(election.leader).toBeUndefined()
+    void election.lead(({ lost }) => lost)
+    await win(1n)
+    expect(election.leader?.id).toBe(election.candidateId)
+    expect(warnings).toEqual([])
+    arbiter.candidacy.on.ended({ reason: 'superseded' })
+    await clock.advanceAsync(0)
+    expect([election.leader, election.leader]).toEqual([undefined, undefined])
+    expect(warnings.filter((line) => line.includes('start() or current()'))).toHaveLength(1)
+  })
+
+  it('no such advice under start()', async () => {
+    const { election, clock, warnings } = scripted()
+    void election.start()
+    await clock.advanceAsync(0)
+    expect(election.leader).toBeUndefined()
+    expect(warnings).toEqual([])
   })
 
   it('an error of the work once, if there is no onError', async () => {

@@ -2,7 +2,9 @@ import type { Guarantee } from '../contract/backend.ts'
 import { campaign, reportRetried } from './campaign.ts'
 import type { CampaignContext } from './campaign.ts'
 import type { LeadershipOf } from './advisory-leadership.ts'
+import { isRoutineReturn, WorkReturned } from './endless.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
+import { logReturn } from './logger.ts'
 import { checkCallback } from './options.ts'
 import { orAborted } from '../waiting/abort.ts'
 import { backOffMs } from '../waiting/back-off.ts'
@@ -10,6 +12,7 @@ import { pauseAtMost } from '../waiting/pause.ts'
 import type { ElectionSettings } from './options.ts'
 import { leadOnce, type WorkPlan } from './run-work.ts'
 import { isMandateError, MandateError, messageOf, formatValue } from '../errors.ts'
+import { invalidOption } from '../input/invalid-option.ts'
 
 /** Delay before the next campaign after work that threw or resigned, in ms. It doubles up to the maximum. */
 const RETRY_FIRST_MS = 1000
@@ -35,8 +38,10 @@ export interface LeadOptions {
   readonly signal?: AbortSignal | undefined
   /**
    * Decides what follows after `work` has thrown, or has blocked the event loop past its lease and then ended without
-   * noticing the loss (LEADERSHIP_LOST). `attempt` counts the failures in a row. `stop` rejects with the error.
-   * @default 'retry', after a random delay that doubles from 1 s to 30 s; the error is reported as a background failure
+   * noticing the loss (LEADERSHIP_LOST). `attempt` counts the failures in a row, however far apart, unless the work is
+   * `endless`. `stop` rejects with the error.
+   * @default 'retry', after a random delay that doubles from 1 s to 30 s, and starts afresh after a run of a minute; the
+   * error is reported as a background failure
    */
   readonly onError?: ((error: unknown, attempt: number) => Verdict | PromiseLike<Verdict>) | undefined
   /**
@@ -45,12 +50,19 @@ export interface LeadOptions {
    * @default the lease
    */
   readonly drainMs?: number | undefined
+  /**
+   * Says that the work is not meant to end, like a consumer of a socket. If it returns while it leads, it runs again as
+   * if it had thrown. A return after 10 s is routine: it reaches `onError`, but resets `attempt` and the delay, and does
+   * not count as failing. A thrown error does that after a minute.
+   * @default false
+   */
+  readonly endless?: boolean | undefined
 }
 
 /** Hears how each run of the work ends. */
 export interface WorkListener {
   started(): void
-  /** The work has given up the leadership by itself, without an error. */
+  /** The work has resigned without an error, or is endless and has had a routine return. */
   succeeded(): void
   /** The leadership was lost or taken away, which says nothing about the work. */
   interrupted(): void
@@ -61,6 +73,7 @@ export interface WorkListener {
 
 export interface LeadPlan<T> extends WorkPlan<T> {
   readonly onError: LeadOptions['onError']
+  readonly endless: boolean
   readonly listener: WorkListener | undefined
 }
 
@@ -73,7 +86,8 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
     })
   }
   checkCallback('onError', options.onError)
-  const { drainMs = 0 } = options
+  const { drainMs = 0, endless = false } = options
+  if (typeof endless !== 'boolean') throw invalidOption('endless', endless, 'true or false')
   if (Number.isFinite(drainMs) && drainMs >= 0 && drainMs <= DRAIN_MAX_MS) return
   const expected = `0 to ${DRAIN_MAX_MS} ms`
   throw new MandateError('INVALID_OPTIONS', `drainMs is ${formatValue(drainMs)}; give ${expected}`, {
@@ -87,6 +101,7 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
 export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<T>): Promise<T | undefined> {
   const { env } = context.settings
   let failures = 0
+  let recentFailures = 0
   let unreachable = 0
   let reported: string | undefined
   const backOff = (attempt: number, maxMs = RETRY_MAX_MS): Promise<void> =>
@@ -108,13 +123,17 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
     const startedAtMs = env.clock.monotonicMs()
     plan.listener?.started()
     const result = await leadOnce(leadership, plan, env)
-    if (result.is === 'error' || result.is === 'overran') plan.listener?.failed(result.error)
-    else if (result.is === 'resigned' && !leadership.wasAskedToResign) plan.listener?.succeeded()
+    const wasStable = env.clock.monotonicMs() - startedAtMs >= STABLE_AFTER_MS
+    const isRoutine = result.is === 'error' && isRoutineReturn(result.error)
+    const hasResigned = result.is === 'resigned' && !leadership.wasAskedToResign
+    if (isRoutine || hasResigned) plan.listener?.succeeded()
+    else if (result.is === 'error' || result.is === 'overran') plan.listener?.failed(result.error)
     else plan.listener?.interrupted()
-    if (env.clock.monotonicMs() - startedAtMs >= STABLE_AFTER_MS) reported = undefined
+    if (wasStable) reported = undefined
     switch (result.is) {
       case 'value':
         adviseOnResult(result.value, context.settings)
+        logReturn(context.settings)
         return result.value
       case 'lost':
         failures = 0
@@ -129,12 +148,14 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         break
       case 'overran':
       case 'error':
-        failures++
-        context.tracker.failed('work', result.error)
+        recentFailures = failures === 0 || wasStable || isRoutine ? 1 : recentFailures + 1
+        failures = plan.endless ? recentFailures : failures + 1
+        if (result.error instanceof WorkReturned) adviseOnResult(result.error.value, context.settings)
+        if (!isRoutine) context.tracker.failed('work', result.error)
         if ((await verdictOn(result.error, failures, plan, context.settings)) === 'stop') throw result.error
         if (plan.onError === undefined) reportUnlessRepeated(result.error, result.is === 'error')
         // Work that overran has already taken a whole lease.
-        if (result.is === 'error') await backOff(failures)
+        if (result.is === 'error') await backOff(recentFailures)
         break
       default:
         result satisfies never
@@ -176,14 +197,14 @@ async function campaignOrReport(
   }
 }
 
-/**
- * Work that returns a timer or a cron job has left it running, so it would end up running on every replica that has
- * led.
- */
+/** The methods that give away a timer, a cron job, a promise, an RxJS Subscription or a BullMQ Worker. */
+const TASK_SHAPES = [['unref'], ['stop'], ['cancel'], ['then'], ['unsubscribe'], ['run', 'pause']]
+
+/** Work that returns a task has left it running, so the task would end up running on every replica that has led. */
 function adviseOnResult(value: unknown, settings: ElectionSettings): void {
   const isTask = (each: unknown): boolean =>
-    ['unref', 'stop', 'cancel', 'then'].some(
-      (method) => typeof Reflect.get(Object(each), method) === 'function',
+    TASK_SHAPES.some((methods) =>
+      methods.every((method) => typeof Reflect.get(Object(each), method) === 'function'),
     )
   if (![value].flat().some(isTask)) return
   settings.advise(

@@ -67,7 +67,8 @@ it.each(['throws', 'rejects'])('reports a logger that %s, and leads anyway', asy
   }
   const election = process.election('billing', { logger: { info: fail, warn: fail } })
   expect(await cluster.run(election.lead(() => 'done'))).toBe('done')
-  expect(process.failures).toMatchObject([{ error: { message: 'the log is full' } }, { fromCallback: true }])
+  const failure = { error: { message: 'the log is full' }, fromCallback: true }
+  expect(process.failures).toMatchObject([failure, failure, failure])
 })
 
 it.each([null, true, 'info', { info: () => undefined }])('refuses %j as a logger', (logger) => {

@@ -82,6 +82,20 @@ export function logLeadership(
   })
 }
 
+interface LoggedCandidate {
+  readonly name: string
+  readonly candidateId: string
+  readonly logger: ElectionLogger | null
+  readonly env: Pick<BackendEnv, 'report'>
+}
+
+/** Without this line, a consumer that has ended for good would log only `resigned`, like one that is retried. */
+export function logReturn({ name, candidateId, logger, env }: LoggedCandidate): void {
+  if (logger === null) return
+  const message = `'${candidateId}' no longer campaigns in election '${name}', because its work has returned`
+  safely(logger, name, env)('info', message)
+}
+
 /** Returns a function that logs each piece of advice about an election once. */
 export function adviser(
   logger: ElectionLogger | null,

@@ -2,6 +2,7 @@
 import type { BackendEnv } from '../contract/backend.ts'
 import { isError, isMandateError, MandateError } from '../errors.ts'
 import { answerWithin } from '../waiting/within.ts'
+import { WorkReturned } from './endless.ts'
 import type { HeldLeadershipBase } from './leadership-base.ts'
 
 /** The type of work for every guarantee. */
@@ -104,6 +105,7 @@ async function settle<T>(work: AnyWork<T>, leadership: HeldLeadershipBase): Prom
 /** Whether aborted work failed only because it was aborted. */
 export function isAbort(error: unknown, signal: AbortSignal): boolean {
   if (error === signal.reason || isMandateError(error, 'LEADERSHIP_LOST')) return true
+  if (error instanceof WorkReturned) return true
   return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
 }
 
