@@ -17,6 +17,8 @@ export interface ReplicaContext {
   readonly keys: KeySet
   /** The newest plan that this replica has seen. It stays in force while there is no planner. */
   readonly plan: Plan | undefined
+  /** Whether `lead()` is ending. Its keys are aborted a little later, one slot at a time. */
+  readonly isStopping: boolean
   /** Ends `lead()` with this error. */
   readonly fail: (error: unknown) => void
   /** Logs a sentence about this replica. `message` is the part that follows its name. */

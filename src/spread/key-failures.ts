@@ -46,15 +46,20 @@ export class KeyFailures {
     if (streak !== undefined) streak.recoveredAtMs = this.#clock.monotonicMs() + RECOVERED_MS
   }
 
-  /** `failures` counts those in a row. */
-  failed(key: string, error: unknown, failures: number): void {
+  failed(key: string, error: unknown): void {
     const failedAtMs = this.#clock.monotonicMs()
+    const streak = this.#streaks.get(key)
+    const failures = streak !== undefined && failedAtMs < streak.recoveredAtMs ? streak.failures + 1 : 1
     this.#streaks.set(key, {
       error: storedError(error),
       failures,
       failedAtMs,
       recoveredAtMs: Infinity,
     })
+  }
+
+  recovered(key: string): void {
+    this.#streaks.delete(key)
   }
 
   left(key: string): void {

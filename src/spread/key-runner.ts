@@ -1,3 +1,4 @@
+import { isRoutineReturn, WorkReturned } from '../election/endless.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { isAbort } from '../election/run-work.ts'
 import { MandateError, messageOf } from '../errors.ts'
@@ -62,10 +63,12 @@ export class KeyRunner {
       const outcome = await this.#runOnce(new HeldKeyLeadership(key, slot), stop)
       if (outcome === 'ended') return
       const { error } = outcome
-      const durationMs = clock.monotonicMs() - startedAtMs
-      attempt = durationMs >= RECOVERED_MS ? 1 : attempt + 1
-      this.failures.failed(key, error, attempt)
-      const isNewFailure = attempt === 1 || messageOf(error) !== lastMessage
+      const hadRecovered = clock.monotonicMs() - startedAtMs >= RECOVERED_MS
+      const isRoutine = isRoutineReturn(error)
+      attempt = hadRecovered || isRoutine ? 1 : attempt + 1
+      if (isRoutine) this.failures.recovered(key)
+      else this.failures.failed(key, error)
+      const isNewFailure = hadRecovered || messageOf(error) !== lastMessage
       lastMessage = messageOf(error)
       if (isNewFailure && this.#options.onError === undefined)
         this.log.report(key, {
@@ -99,7 +102,8 @@ export class KeyRunner {
       await this.#options.work(leadership.key, leadership)
       return 'ended'
     } catch (error) {
-      return { error }
+      // Endless work that watches the program's shutdown signal returns before its key is aborted.
+      return error instanceof WorkReturned && this.#context.isStopping ? 'ended' : { error }
     }
   }
 

@@ -34,7 +34,8 @@ export interface SpreadOptions extends Pick<
 
 /**
  * Runs while this replica leads `key`, and must stop when `leadership.signal` aborts. If it throws, it runs again after
- * a delay. If it returns, the replica keeps leading the key, and the work runs again only under a new leadership.
+ * a delay. If it returns and is not `endless`, the replica keeps leading the key, and the work runs again only under a
+ * new leadership.
  */
 export type KeyWork = (key: string, leadership: KeyLeadership) => unknown
 
@@ -44,8 +45,8 @@ export interface SpreadLeadOptions {
   /** Ends `lead()`: the work of all keys is aborted, and they go to the other replicas. */
   readonly signal?: AbortSignal | undefined
   /**
-   * Decides what happens after the work of a key has thrown. `attempt` counts that key's failures in a row. `stop` gives up
-   * all keys and rejects `lead()` with the error.
+   * Decides what happens after the work of a key has thrown. `attempt` counts that key's failures in a row, and starts
+   * afresh after a run of a minute. `stop` gives up all keys and rejects `lead()` with the error.
    * @default 'retry', after a random delay that doubles from 1 s to 30 s; the error is reported as a background failure
    */
   readonly onError?:
@@ -57,6 +58,13 @@ export interface SpreadLeadOptions {
    * @default the lease
    */
   readonly drainMs?: number | undefined
+  /**
+   * Says that the work is not meant to end, like a consumer of a socket. If it returns while its key is led, it runs again
+   * as if it had thrown. A return after 10 s is routine: it reaches `onError`, but resets `attempt` and the delay, and the
+   * key does not count as one that keeps failing.
+   * @default false
+   */
+  readonly endless?: boolean | undefined
 }
 
 /** Validated options, with defaults. */

@@ -31,7 +31,7 @@ export interface SpreadState {
   readonly keys: number
   /** How many of them this replica leads, not counting the failing ones. */
   readonly ledKeys: number
-  /** How many keys wait here for another attempt, because their work threw. */
+  /** How many keys wait here for another attempt, because their work threw, or is endless and returned. */
   readonly failingKeys: number
 }
 
@@ -83,6 +83,10 @@ export class Replica implements ReplicaContext {
     }
   }
 
+  get isStopping(): boolean {
+    return this.#stopping.signal.aborted
+  }
+
   leadershipOf(key: string): KeyLeadership | undefined {
     const leadership = this.#keyRunner.leaderships.get(key)
     return leadership?.isValid() === true ? leadership : undefined
@@ -99,7 +103,7 @@ export class Replica implements ReplicaContext {
   readonly stop = (): void => this.#stopping.abort()
 
   readonly fail = (error: unknown): void => {
-    if (!this.#stopping.signal.aborted) this.#failure = { error }
+    if (!this.isStopping) this.#failure = { error }
     this.stop()
   }
 

@@ -1,5 +1,6 @@
 import type { Cancellable } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
+import { endlessWork } from '../election/endless.ts'
 import { checkLeadOptions } from '../election/lead.ts'
 import type { ElectionState } from '../election/observe.ts'
 import { checkCallback, signalOf } from '../election/options.ts'
@@ -45,7 +46,9 @@ export interface Spread {
   leadershipOf(key: string): KeyLeadership | undefined
   /**
    * Reads which replica leads the slot of `key`. The state is `vacant` during a handover, and for a key that is not among
-   * those of `setKeys()`. It also works without `setKeys()` and `lead()`, and keeps the backend open until `close()`.
+   * those of `setKeys()`. On the slot's leader it is also `vacant` while the key waits for a retry or is stopping, so that
+   * a replica never forwards a request to itself. It also works without `setKeys()` and `lead()`, and keeps the backend
+   * open until `close()`.
    * @throws BACKEND_UNAVAILABLE, CANCELLED, CLOSED, INVALID_OPTIONS, UNAUTHORIZED, FORBIDDEN
    */
   current(key: string, o?: Cancellable): Promise<ElectionState>
@@ -90,14 +93,15 @@ export class ReplicaSpread implements Spread {
   }
 
   readonly lead = async (work: KeyWork, options: SpreadLeadOptions = {}): Promise<void> => {
-    const signal = signalOf(options, ['signal', 'onError', 'drainMs'])
-    const { onError, drainMs = this.#settings.leaseMs } = options
-    checkLeadOptions(work, { drainMs })
+    const signal = signalOf(options, ['signal', 'onError', 'drainMs', 'endless'])
+    const { onError, endless = false, drainMs = this.#settings.leaseMs } = options
+    checkLeadOptions(work, { drainMs, endless })
     checkCallback('onError', onError)
     if (this.#closing !== undefined) throw this.#closedError()
     if (this.#replica !== undefined) throw this.#alreadyLeads()
     if (this.#running !== undefined) this.#joined = optionalPromise()
-    const callbacks = { work: inCurrentContext(work), onError: onError && inCurrentContext(onError) }
+    const run = endless ? endlessWork(work, this.#settings.env.clock) : work
+    const callbacks = { work: inCurrentContext(run), onError: onError && inCurrentContext(onError) }
     const replica = new Replica(this.#settings, this.#drain, { ...callbacks, drainMs }, this.#joined.resolve)
     this.#replica = replica
     if (this.#keys !== undefined) replica.setKeys(this.#keys)
@@ -124,6 +128,8 @@ export class ReplicaSpread implements Spread {
     const reader = this.#readers.get(slot) ?? electionOf(this.#settings, `slot.${slot}`)
     this.#readers.set(slot, reader)
     const state = await reader.current(o)
+    const isOwn = this.#replica !== undefined && state.type === 'led' && state.leader.id === this.candidateId
+    if (isOwn && this.leadershipOf(key) === undefined) return { type: 'vacant' }
     return this.#keys?.has(key) === false ? { type: 'vacant' } : state
   }
 
