@@ -2,6 +2,7 @@ import { writeSync } from 'node:fs'
 import type { BackendEnv, LossReason } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { printable } from '../input/control-characters.ts'
+import { optionalVariable } from '../input/optional-variable.ts'
 import { isGivenUp } from '../observability/channels.ts'
 import { inCurrentContext } from '../waiting/async-context.ts'
 
@@ -25,7 +26,7 @@ export interface NestStyleLogger {
 function writeLine(message: string): void {
   try {
     // oxlint-disable-next-line no-console -- in the cluster mode of PM2, the descriptor leads to the log of its daemon
-    if (process.env['exec_mode'] === 'cluster_mode') console.error(`mandate: ${message}`)
+    if (optionalVariable('exec_mode') === 'cluster_mode') console.error(`mandate: ${message}`)
     else writeSync(2, `mandate: ${message}\n`)
   } catch {
     // The reader of stderr has gone or is too slow, which must not stop the leader.
@@ -36,7 +37,7 @@ const stderrLogger: ElectionLogger = { info: writeLine, warn: writeLine }
 
 /** Returns null if nothing should be logged. @throws INVALID_OPTIONS */
 export function loggerOf(given: unknown): ElectionLogger | null {
-  if (given === undefined) return process.env['NODE_ENV'] === 'test' ? null : stderrLogger
+  if (given === undefined) return optionalVariable('NODE_ENV') === 'test' ? null : stderrLogger
   if (given === false) return null
   if (hasMethods(given, ['info', 'warn'])) return loggerWith((message) => given.info(message), given)
   if (hasMethods(given, ['log', 'warn'])) return loggerWith((message) => given.log(message), given)

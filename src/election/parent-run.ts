@@ -1,5 +1,6 @@
 /** Detects a program that campaigns for the election which its own `mandate run` holds, and so would wait forever. */
 import type { Guarantee, Session } from '../contract/backend.ts'
+import { optionalVariable } from '../input/optional-variable.ts'
 import type { LeaderOf } from './leader.ts'
 import { currentState } from './observe.ts'
 import type { ElectionSettings } from './options.ts'
@@ -18,7 +19,7 @@ export async function adviseIfParentLeads(
   session: Session,
   signal: AbortSignal,
 ): Promise<void> {
-  if (settings.logger === null || process.env['MANDATE_ELECTION'] !== settings.name) return
+  if (settings.logger === null || optionalVariable('MANDATE_ELECTION') !== settings.name) return
   const retryRule = new RetryRule(settings.backend, 'observe')
   const source = { settings, retryRule, closed: signal, observer: () => Promise.resolve(session) }
   const state = await currentState(source, undefined).catch(() => undefined)
@@ -30,7 +31,10 @@ export async function adviseIfParentLeads(
  * campaign, so the command gets an error there.
  */
 function isParent(leader: LeaderOf<Guarantee>): boolean {
-  const { MANDATE_ID, MANDATE_TOKEN, MANDATE_TOKEN_SCOPE } = process.env
-  if (leader.id !== MANDATE_ID || !('token' in leader)) return false
-  return String(leader.token) === MANDATE_TOKEN && leader.tokenScope === MANDATE_TOKEN_SCOPE
+  return (
+    'token' in leader &&
+    leader.id === optionalVariable('MANDATE_ID') &&
+    String(leader.token) === optionalVariable('MANDATE_TOKEN') &&
+    leader.tokenScope === optionalVariable('MANDATE_TOKEN_SCOPE')
+  )
 }

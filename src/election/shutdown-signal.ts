@@ -1,3 +1,4 @@
+import { optionalVariable } from '../input/optional-variable.ts'
 import { allowManyListeners } from '../waiting/call-signal.ts'
 import { onFirstSignal } from './first-signal.ts'
 
@@ -14,7 +15,7 @@ export function shutdownSignal(): AbortSignal {
   // npm, `node --watch` and `mandate run` forward signals, so those arrive twice. Elsewhere a repetition is not
   // ignored, because a program may re-raise the signal to end itself.
   const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(
-    (name) => name in process.env,
+    (name) => optionalVariable(name) !== undefined,
   )
   onFirstSignal(SIGNALS, (signal) => controller.abort(new Error(`received ${signal}`)), { isRepeated })
   return controller.signal

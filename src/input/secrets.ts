@@ -1,4 +1,5 @@
 /** Recognizes secrets, and hides them in all output. */
+import { optionalVariable } from './optional-variable.ts'
 
 /**
  * The environment variables that hold a secret of a backend or of `serve`. No flag takes a secret, because every user
@@ -78,12 +79,9 @@ const secretLengthMin = 8
  * Puts `***` in place of passwords in URLs, values of secret keys, HTTP credentials and the values of our secret
  * variables.
  */
-export function hideSecrets(
-  text: string,
-  env: Readonly<Record<string, string | undefined>> = process.env,
-): string {
+export function hideSecrets(text: string, env?: Readonly<Record<string, string | undefined>>): string {
   const known = secretVariables
-    .map((name) => env[name]?.trim() ?? '')
+    .map((name) => (env === undefined ? optionalVariable(name) : env[name])?.trim() ?? '')
     .filter(({ length }) => length >= secretLengthMin)
   const hiding = known
     .reduce((rest, secret) => rest.replaceAll(secret, hidden), text)

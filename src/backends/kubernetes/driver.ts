@@ -19,6 +19,7 @@ import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
 import { requestWithin } from '../../waiting/within.ts'
 import type { SessionDriver, StoreDriver } from '../../runtime/session/store-driver.ts'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
+import { optionalVariable } from '../../input/optional-variable.ts'
 import { intervalsOf, type LeaseDurations } from '../../lease/durations.ts'
 import type { Identity } from '../../lease/record.ts'
 import type { ClusterAccess } from './access/access.ts'
@@ -313,7 +314,7 @@ function annotationOn(
 
 function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
   const reason = messageOf(cause)
-  const proxy = process.env['HTTPS_PROXY'] ?? process.env['https_proxy'] ?? ''
+  const proxy = optionalVariable('HTTPS_PROXY') ?? optionalVariable('https_proxy') ?? ''
   const hint = proxy === '' ? '' : '; HTTPS_PROXY is set, and is not used for Kubernetes'
   const message = `the API server ${server} cannot be reached: ${reason}${hint}`
   return new MandateError('BACKEND_UNAVAILABLE', message, { tried: [{ target: server, reason }] }, { cause })
