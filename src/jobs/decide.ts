@@ -1,6 +1,8 @@
 /**
  * The core of a job: one pure function that says what a replica reports, writes and begins, and when it polls the
- * record next. README.md explains the rules.
+ * record next. Ticks, retries, operators' requests and crashes can coincide in any order, so there is no handler for
+ * each event. Every decision starts from all the facts (`facts.ts`), and passes a draft of them through the rules in
+ * this file. `decide.test.ts` has a row for each rule.
  */
 import { isStopped } from './controls.ts'
 import { withUnwrittenEnd } from './facts.ts'
@@ -36,6 +38,14 @@ const POLL_MAX_MS = 30_000
 /** For this long after a presumed interruption, the run's replica may still come back with the true outcome. */
 const LATE_OUTCOME_MS = 3_600_000
 
+/**
+ * Always works out what the holder of the election would write and begin. A replica that does not hold it campaigns if
+ * that is anything at all, and otherwise rests. This one rule makes a replica bid for a tick, stand by while a run is
+ * open (which a holder would have to close), and leave without a win once the run has ended.
+ *
+ * `known` is what any replica may conclude. `asLeader` adds what is true only under the election, such as that an open
+ * run was interrupted. A standby would be wrong to report or remember that, so it uses it only to choose its step.
+ */
 export function decide(facts: Facts): Decision {
   const known = trackPresumedInterruption(
     reviewTicks(dropForgottenTicks(applyEnds({ ...facts, reports: [] }))),
@@ -46,7 +56,6 @@ export function decide(facts: Facts): Decision {
   const { reports, pending, record: knownRecord } = facts.freshness === 'held' ? asLeader : known
   const decision = { reports, knownRecord, pending, pollAtMs: nextPollAtMs(known) }
   if (facts.freshness === 'held') return { ...decision, step: { is: 'write', record, begin } }
-  // A replica needs the election exactly if it would do something with it.
   const hasWork =
     begin !== undefined ||
     record !== facts.record ||
@@ -56,7 +65,12 @@ export function decide(facts: Facts): Decision {
   return { ...decision, step: { is: hasWork ? 'campaign' : 'rest' } }
 }
 
-/** Applies the outcomes that could not be written to the record, and drops those that no longer change it. */
+/**
+ * A run may end during an outage of the store, so that its outcome cannot be written. Its replica therefore keeps each
+ * outcome in `pending.ends` until it no longer changes the record. Writing its own copy of the record later would erase
+ * what others have recorded since, so the outcome is applied to the newest record instead. There it closes the open
+ * run, or replaces the presumed interruption with the same token, unless a later run of either kind has begun.
+ */
 function applyEnds(draft: Draft): Draft {
   let { record } = draft
   const ends = draft.pending.ends.filter(({ kind, started, end }) => {
@@ -71,7 +85,10 @@ function dropForgottenTicks(draft: Draft): Draft {
   return { ...draft, record: withoutForgottenTicks(draft.record, draft.controls, draft.timetable) }
 }
 
-/** The replica of a run that seems interrupted may still deliver its failure, and with it a retry. */
+/**
+ * The replica of a run that seems interrupted may still deliver its failure, and with it a retry. Replicas that rest
+ * would not see that retry, so in a job with `retries` they keep polling for `LATE_OUTCOME_MS`.
+ */
 function trackPresumedInterruption(draft: Draft): Draft {
   const { record, pending, settings, timetable, nowMs } = draft
   const run = runIn(record, record.latest ?? 'tick')
@@ -95,17 +112,23 @@ function reviewTick(draft: Draft, asked: AskedTick): Draft {
   const { tick } = asked
   const { freshness, pending, settings } = draft
   const state = runState(draft, { kind: 'tick', tick })
+  // A tick that runs elsewhere is still wanted if it may get another attempt, which could fall to this replica.
   const isSpent = state === 'over' || (state === 'running' && !settings.repeats && settings.retries === 0)
   if (isSpent) return skip(draft, tick, 'superseded')
   if (pending.asked.length > 0) return giveUp(draft, { tick, reason: 'superseded' })
-  // An old copy of the controls may not show that a pause has ended.
+  // Skipping is final, and an old copy of the controls may not show that the pause has ended.
   const isCurrent = freshness === 'held' || freshness === 'read'
   if (isCurrent && state === 'new' && isPaused(draft, tick)) return skip(draft, tick, 'superseded')
   if (freshness !== 'remembered' && isLate(draft, asked)) return giveUp(draft, { tick, reason: 'late' })
   return { ...draft, pending: { ...pending, asked: [asked] } }
 }
 
-/** A run that is still open has lost its election, so it was interrupted, unless this replica is about to begin it. */
+/**
+ * A replica keeps the election for its whole run, so whoever wins it and finds an open run knows that the run has lost
+ * its lease. It records `interrupted` without an `endedAt`. That interruption is only *presumed*, because the work may
+ * have ended well while its replica could not reach the store (`applyEnds`). The exception is this replica's own false
+ * start (`runner.ts`), which it is about to begin again.
+ */
 function closeRun(before: Draft, kind: RunKind): Draft {
   const draft = { ...before, record: withStopApplied(before, kind) }
   const { record: started, settings } = draft
@@ -125,7 +148,10 @@ function closeRun(before: Draft, kind: RunKind): Draft {
   }
 }
 
-/** The record says that a pause or a cancellation has ended a run, so that it stays over after they are gone. */
+/**
+ * A pause or a cancellation rules out further attempts at a run. But it does not stay in the controls forever, and the
+ * run would then be retried or repeated after all. So the record itself marks the run as final.
+ */
 function withStopApplied({ record, controls }: Draft, kind: RunKind): StoredJob {
   const run = runIn(record, kind)
   const mayGoOn = run.outcome === 'running' || run.retryAt !== undefined || mayRepeat(run)
@@ -133,7 +159,10 @@ function withStopApplied({ record, controls }: Draft, kind: RunKind): StoredJob 
   return stops ? withoutFurtherAttempts(record, kind) : record
 }
 
-/** Ticks and triggers alternate, so that neither starves the other. A false start goes first, because its run is open. */
+/**
+ * If a tick and a trigger are both due, the kind that did not run last goes first, so that neither starves the other. A
+ * false start precedes both, because `closeRun` has left it open, and the record must never have two open runs.
+ */
 function dueRun(facts: Facts): RunId | undefined {
   const due = nextRuns(facts).filter((run) => dueAt(facts, run) <= facts.nowMs)
   const falseStart = due.find((run) => runState(facts, run) === 'false-start')

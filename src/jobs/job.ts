@@ -1,4 +1,13 @@
-/** One job on one replica: the loop that gathers the facts, asks `decide()`, and does what it says. */
+/**
+ * One job on one replica. All replicas ask for the same ticks, and each tick must begin on only one of them. An
+ * election alone cannot ensure that: A may win, run the tick and release, and B then wins and would run it again. So
+ * the job's election only keeps runs from overlapping, and its *record* says which tick has begun. A winner reads that
+ * record before it decides, and writes its start there before it works (`#hold`).
+ *
+ * The rest of this class is the loop around `decide()`, and has only what needs I/O. After each event it gathers the
+ * facts, sends the reports, sets the timer for the next read, and enters or leaves the election. README.md has an
+ * overview.
+ */
 import { isDeepStrictEqual } from 'node:util'
 import type { OngoingFailure } from '../contract/backend.ts'
 import { HINTS, ON_RIVAL, type OwnCampaignOptions } from '../election/campaign.ts'
@@ -95,7 +104,12 @@ export class Job {
     return call.result
   }
 
-  /** Decides anew after any event, and enters or leaves the election accordingly. */
+  /**
+   * Decides anew after any event, and enters or leaves the election accordingly.
+   *
+   * A read is judged as of the time when it was sent. If this process is frozen while the answer waits, another replica
+   * may start the tick meanwhile. By the present time, the old answer would seem to prove that the tick was missed.
+   */
   advance(record: RecordReading = { freshness: 'remembered' }): void {
     if (this.closing.aborted) return
     const facts = this.#facts(record.freshness, record.freshness === 'read' ? record.sentAtMs : undefined)
@@ -159,13 +173,13 @@ export class Job {
     await this.deps.election.close()
   }
 
-  #facts(view: Freshness, nowMs = this.deps.backend.env.clock.wallMs()): Facts {
+  #facts(freshness: Freshness, nowMs = this.deps.backend.env.clock.wallMs()): Facts {
     const { job, record, controls, settings, election } = this.deps
     const known = { record: record.newest, controls: controls.of(job), pending: this.#pending }
     return {
       ...known,
       isRecordLost: record.isLost,
-      freshness: view,
+      freshness,
       nowMs,
       settings,
       timetable: this.#cron?.timetable,
@@ -258,16 +272,27 @@ export class Job {
     this.storeFailed(error)
   }
 
+  /**
+   * Uses one win of the election. Whatever made this replica campaign may be outdated by now, because the previous
+   * holder may have run the tick, or an operator may have paused the job. So it reads the record and the controls
+   * again, now that no other replica may begin a run, and decides on those.
+   *
+   * The lease can end at any moment after that, and a successor may then begin the same tick. Each start is therefore a
+   * compare-and-set on the record as it was read here, so of two replicas that have read the same record, only one gets
+   * to call the work.
+   */
   async #hold(leadership: HeldLeadership): Promise<void> {
     const { record: stored, controls } = this.deps
     const sharesRead = controls.isBeingRead
     await this.#withSharedMemos(stored.readForUpdate(this.closing))
-    // A read that was sent before the win does not show who has taken a trigger since.
+    // If the controls came from a shared read, that may have been sent before the win. It would then still show a
+    // trigger that the previous holder has taken since.
     if (sharesRead && this.#nextRun()?.kind === 'trigger') await controls.refresh()
     const next = this.#nextRun()
     if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claimFromOldSchedule(next.tick)))
       return
-    // Without the lease, an open run may belong to a healthy successor.
+    // If the lease has ended during these reads, an open run in the record may belong to a healthy successor, and
+    // deciding as the holder would report it as interrupted.
     if (!leadership.isValid() || this.closing.aborted) return
     // A job of `run()` campaigns only for a call, or to restore a lost record. So unless the record is lost, there has
     // been a call, even if it is settled by now.
@@ -279,7 +304,7 @@ export class Job {
     if (step.is !== 'write') return
     if (next !== undefined || accountedTick(step.record) !== accountedTick(stored.newest))
       this.listing.removeTombstone({ isRequested })
-    // A run that has fallen due meanwhile has to pass the checks above first.
+    // If a different run is due by now, it has not passed the checks above, and is left to the next win.
     if (next !== undefined && isDeepStrictEqual(next, this.#nextRun()))
       await this.#attempt(next, step.record, leadership)
     else await this.runner.write(step.record, leadership)

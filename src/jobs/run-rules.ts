@@ -1,4 +1,7 @@
-/** The states of a run, and when it may begin. README.md has a diagram. */
+/**
+ * Says whether a tick or a trigger may have another attempt, and when. A tick that has begun must not begin again,
+ * unless its job asks for retries or repeats, or its work was never called. README.md has a diagram of the states.
+ */
 import { exponentialMs } from '../waiting/back-off.ts'
 import { isStopped, triggersIn } from './controls.ts'
 import type { AskedTick, Facts, RunId } from './facts.ts'
@@ -25,6 +28,15 @@ const RETRY_MAX_MS = 900_000
 /** The cause of a failure may lie in its replica, so the others get to try first. */
 const HEAD_START_MS = 1000
 
+/**
+ * The record holds only the latest run of each kind. A replica that was frozen, or whose clock is behind, may still ask
+ * for an earlier tick, and could run it a second time. So ticks only move forward: one before the recorded tick is
+ * `over`, whether or not it ever ran, and so is any up to the last one that a pause has skipped.
+ *
+ * For a run that has begun, the order of the tests matters. A pause or a cancellation (`isFinal`) ends even a false
+ * start. And a false start is recognized before the outcome is looked at, because a standby may have called it
+ * interrupted.
+ */
 export function runState(facts: Facts, { kind, tick }: RunId): RunState {
   const { record, settings } = facts
   const run = runIn(record, kind)
@@ -109,7 +121,15 @@ function nextTick(facts: Facts): number | undefined {
   return nowMs < timetable.firstOutstanding(record) ? tick : undefined
 }
 
-/** Requests begin in the order of their ids, and a new one ends the retries of the one before. */
+/**
+ * An operator's request stays in the controls while it runs, so being there does not show that it is still waiting. It
+ * waits only if its id is after that of the recorded run, and nobody has marked it as taken. Waiting requests begin in
+ * the order of their ids. A new one ends the retries of the one before, but has to wait for its false start.
+ *
+ * The recorded run stays in the record until the next trigger, so a deploy that turns on `repeat` could revive one that
+ * was interrupted long ago. It is therefore continued only while something still asks for it: its request, a planned
+ * retry, or an outcome that this replica has yet to write.
+ */
 function nextTrigger(facts: Facts): number | undefined {
   const { record, controls, timetable } = facts
   if (timetable === undefined) return undefined
@@ -118,7 +138,6 @@ function nextTrigger(facts: Facts): number | undefined {
   const waiting = requests.find(({ id, isTaken }) => !isTaken && isAfter(id, run))?.id
   if (run.tick === null) return waiting
   if (runState(facts, { kind: 'trigger', tick: run.tick }) === 'false-start') return run.tick
-  // Otherwise a deploy that turns on `repeat` would revive a run that was interrupted long ago.
   const isWanted =
     requests.some(({ id }) => id === run.tick) ||
     run.retryAt !== undefined ||

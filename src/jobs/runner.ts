@@ -1,3 +1,10 @@
+/**
+ * Makes the attempts of one job on this replica, and writes its record. All of that needs the job's election.
+ *
+ * The start is written before the work is called, because an attempt that is not on record could begin twice: if this
+ * replica crashed during the work, the next one would take the tick for a new one. The price is a start that is on
+ * record although nothing ran, which `#recordStart` provides for.
+ */
 import type { HandoverRequest } from '../contract/backend.ts'
 import type { HeldLeadership } from '../election/leadership.ts'
 import { Attempt, type AttemptEnd, type JobRun, type JobWork } from './attempt.ts'
@@ -22,7 +29,6 @@ export interface RunnerHost {
   written(): void
 }
 
-/** Makes the attempts of one job on this replica, and writes its record. All of that needs the job's election. */
 export class Runner {
   readonly #deps: JobDeps
   readonly #host: RunnerHost
@@ -49,6 +55,7 @@ export class Runner {
   async attempt(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<void> {
     const { backend, settings } = this.#deps
     const started = await this.#recordStart(request, record, leadership)
+    // The write may have outlasted the lease, and a successor may be running the job by now.
     if (!leadership.isValid()) return
     this.#host.updatePending((pending) => withoutFalseStarts(pending, request.kind))
     const { attempt: number } = runIn(started, request.kind)
@@ -116,6 +123,13 @@ export class Runner {
     await Promise.all([...this.#unfinished].map(({ over }) => over))
   }
 
+  /**
+   * If the answer to this write is lost, or the lease ends meanwhile, the record says `running` although nothing ran.
+   * To everybody else such a *false start* looks like a crash, and the tick would be lost. Only this replica knows
+   * better, so it keeps the token in `pending.falseStarts` until it calls the work. It notes the token before it
+   * writes, because a write that throws may still have been stored. While the record shows that token, this replica may
+   * begin the run again.
+   */
   async #recordStart(request: RunRequest, record: StoredJob, leadership: HeldLeadership): Promise<StoredJob> {
     const { backend, controls, settings } = this.#deps
     const { tick, kind } = request
@@ -129,6 +143,7 @@ export class Runner {
     )
     this.#host.updatePending((pending) => withFalseStart(pending, request, token))
     await this.write(started, leadership)
+    // Release 0.3.0 erases triggered runs from the record, so the controls must show the start too.
     if (kind === 'trigger')
       await controls.update((all) => withTriggerTaken(all, tick), {
         signal: leadership.signal,

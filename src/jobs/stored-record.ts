@@ -1,3 +1,14 @@
+/**
+ * One job's record, which is all that keeps a tick from running twice. A store may lose it or bring back an older
+ * version, and a replica that believed the store would then repeat a tick. So this class keeps three copies:
+ *
+ * - `#newest` is what decisions rest on, and never goes back.
+ * - `#stored` is the newest version that the store has had. A read that finds less shows a loss, and the job then
+ *   writes its record back. `#newest` cannot serve for that, because it may include the ticks of a `createSchedule`,
+ *   which the stored record need not have had.
+ * - `#text` is exactly what the store held at the last `readForUpdate()` or `write()`, even if that was outdated or
+ *   damaged. The next write is a compare-and-set, and has to expect this text in order to replace it.
+ */
 import { MandateError } from '../errors.ts'
 import { writeMemo, type MemoBackend } from './memos.ts'
 import {
@@ -10,16 +21,13 @@ import {
   type StoredRun,
 } from './stored-job.ts'
 
-/** One job's record in the store, and the newest version of it that this process has seen. */
 export class StoredRecord {
   readonly #backend: MemoBackend
   readonly #election: string
   #newest: StoredJob
-  /** The stored text, as of the last `readForUpdate()` or `write()`. */
   #text: string | null = null
   /** Counts the calls of `readForUpdate()` and `write()` that have completed. */
   #version = 0
-  /** The newest version that the store has had. `#newest` may also include the ticks of a `createSchedule`. */
   #stored: StoredJob | undefined
   #isLost = false
 
@@ -29,7 +37,6 @@ export class StoredRecord {
     this.#newest = emptyRecord(job)
   }
 
-  /** Never goes back, so a store that loses data does not make this process run a tick again. */
   get newest(): StoredJob {
     return this.#newest
   }
@@ -52,7 +59,7 @@ export class StoredRecord {
   async read(signal: AbortSignal): Promise<StoredJob> {
     const version = this.#version
     const text = await this.#backend.memo.read(this.#election, { signal })
-    // A slow answer must not undo what this process has read or written under the election meanwhile.
+    // If this process has read or written under the election meanwhile, this answer may be older, and look like a loss.
     if (version !== this.#version) return this.#newest
     return this.#found(parseRecord(text))
   }
