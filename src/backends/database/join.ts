@@ -15,8 +15,8 @@ export interface JoinedSession extends NewSession {
 }
 
 /**
- * Inserts the row of a session, after waiting for an earlier session of the same candidate id to end. `ownId` is the
- * last session that this process opened for that id.
+ * Inserts the row of a session, after waiting for an earlier session of the same candidate id to end.
+ * `previousSessionId` is the last session that this process opened for that id.
  * @throws DUPLICATE_ID if the other session keeps being renewed
  */
 export async function join(
@@ -63,17 +63,17 @@ export async function join(
 /** Reads the session's row, and decides whether a new process can trust the store. */
 async function firstView(context: DatabaseContext, session: NewSession, o: Cancellable): Promise<View> {
   const { dataLoss, table, sessionQueue } = context
-  let isAdopted = false
+  let wroteFirstMarker = false
   const read = async (call: Call): Promise<View | undefined> => {
     const { view } = await context.sync({ session, names: [DATA_LOSS_MARKER] }, call)
     if (view === undefined) throw sessionGone()
-    if (!isAdopted && (await dataLoss.writeFirstMarker(view, table, call))) return undefined
+    if (!wroteFirstMarker && (await dataLoss.writeFirstMarker(view, table, call))) return undefined
     dataLoss.checkForSigns(view)
-    if (view.identity === null && !isAdopted) dataLoss.recordPossibleFailover()
+    if (view.identity === null && !wroteFirstMarker) dataLoss.recordPossibleFailover()
     await dataLoss.warnOthers(table, call)
     return view
   }
-  for (; ; isAdopted = true) {
+  for (; ; wroteFirstMarker = true) {
     const view = await sessionQueue.run(read, o)
     if (view !== undefined) return view
   }

@@ -11,7 +11,8 @@ export class Leftovers {
   readonly #context: DatabaseContext
   readonly #session: CampaignSession
   readonly #isCampaigning: (election: string) => boolean
-  #version: number
+  /** `DataLossTracker.signCount` at the last check. */
+  #signCount: number
   #isSuspected = false
   /** In `clock.monotonicMs()`. */
   #releasedAtMs = -Infinity
@@ -26,7 +27,7 @@ export class Leftovers {
     this.#context = context
     this.#session = session
     this.#isCampaigning = isCampaigning
-    this.#version = context.dataLoss.signCount
+    this.#signCount = context.dataLoss.signCount
     this.#checkedAtMs = context.env.clock.monotonicMs()
   }
 
@@ -48,8 +49,8 @@ export class Leftovers {
     const nowMs = env.clock.monotonicMs()
     const pauseMs = KEPT_LEASES * this.#session.leaseMs
     const isRoutine = nowMs - this.#checkedAtMs > pauseMs && this.#checkedAtMs < this.#releasedAtMs + pauseMs
-    if (!isRoutine && !this.#isSuspected && this.#version === dataLoss.signCount) return
-    this.#version = dataLoss.signCount
+    if (!isRoutine && !this.#isSuspected && this.#signCount === dataLoss.signCount) return
+    this.#signCount = dataLoss.signCount
     this.#checkedAtMs = nowMs
     this.#isSuspected = false
     this.#isChecking = true

@@ -22,10 +22,10 @@ export class RowReader {
   #unchanged: NamedRow | undefined
   #skips = 0
   /**
-   * The `DataLossTracker.version` of the last read. A sign of data loss forces a new read, because a store that loses
+   * `DataLossTracker.signCount` at the last read. A sign of data loss forces a new read, because a store that loses
    * writes sends no notification.
    */
-  #version = 0
+  #signCount = 0
 
   /** It closes when `signal` aborts. */
   constructor(context: DatabaseContext, name: string, signal: AbortSignal, fetch: () => Promise<NamedRow>) {
@@ -41,11 +41,11 @@ export class RowReader {
     if (
       !last?.sessionRow ||
       !notifier.isReceiving ||
-      this.#version !== dataLoss.signCount ||
+      this.#signCount !== dataLoss.signCount ||
       ++this.#skips > SKIPS_MAX
     ) {
       this.#skips = 0
-      this.#version = dataLoss.signCount
+      this.#signCount = dataLoss.signCount
       return this.#fetch()
     }
     const { id, expiresAtUs } = last.sessionRow

@@ -32,7 +32,10 @@ export interface SqlRemedy {
 }
 
 export interface SqlCall extends Call {
-  /** The purpose of a request without which the process can neither lead nor observe. */
+  /**
+   * Names a statement that the process needs in order to lead or observe, such as `join`. If that statement keeps
+   * failing for a lease, the connection is replaced.
+   */
   readonly requiredFor?: string | undefined
   /** Prepares the statement if the connection can. */
   readonly prepare?: boolean
@@ -61,16 +64,16 @@ export class SqlRequests {
     { signal, requiredFor, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
     const { link, server, remedy, suspect } = this.#options
-    const send = async (open: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
+    const send = async (connection: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
       try {
-        const rows = await (prepare && open.queryPrepared
-          ? open.queryPrepared(text, values)
-          : open.query(text, values))
+        const rows = await (prepare && connection.queryPrepared
+          ? connection.queryPrepared(text, values)
+          : connection.query(text, values))
         if (requiredFor !== undefined) this.#failingSinceMs.delete(requiredFor)
         return rows
       } catch (error) {
         if (server.codes.rights.test(codeOf(error)))
-          this.#user ??= (await open.query(remedy.whoAmI).catch(() => []))[0]
+          this.#user ??= (await connection.query(remedy.whoAmI).catch(() => []))[0]
         // A new connection to the same address may reach the new primary.
         const isReadOnly = server.codes.readOnly.test(codeOf(error))
         if (isReadOnly) suspect()

@@ -29,8 +29,8 @@ export class StandbyRow {
   readonly #context: DatabaseContext
   readonly #row: RowContent
   #writing = Promise.resolve()
-  /** The `DataLossTracker.version` at which the row was written. */
-  #version: number | undefined
+  /** `DataLossTracker.signCount` when the row was written. After another sign, the store may have lost the row. */
+  #signCount: number | undefined
 
   constructor(context: DatabaseContext, { id, candidateId }: SessionIdentity, election: string) {
     this.#context = context
@@ -41,9 +41,9 @@ export class StandbyRow {
   /** Writes the row, unless the store is known to have it. Never rejects, because no election depends on it. */
   write(): Promise<void> {
     const { dataLoss, puts } = this.#context
-    if (this.#version === dataLoss.signCount) return this.#writing
-    this.#version = dataLoss.signCount
-    return (this.#writing = puts.add(this.#row).catch(() => (this.#version = undefined)))
+    if (this.#signCount === dataLoss.signCount) return this.#writing
+    this.#signCount = dataLoss.signCount
+    return (this.#writing = puts.add(this.#row).catch(() => (this.#signCount = undefined)))
   }
 
   async remove(): Promise<void> {
