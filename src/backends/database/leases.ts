@@ -1,3 +1,10 @@
+/**
+ * Decides when a session has expired, be it a rival's or an earlier one of this process. A candidate then deletes that
+ * session, provided that it still has the same expiry, and takes its elections. Deciding too early means two leaders.
+ *
+ * The session's row states its expiry, but by the server's clock, which may jump or be replaced. So this class also
+ * watches, by this process's own clock, for how long each row has stayed unchanged.
+ */
 import type { Clock } from '../../seams/clock.ts'
 import type { SessionRow } from './election-table.ts'
 import type { ServerClock } from './server-clock.ts'
@@ -11,7 +18,6 @@ interface ObservedSession {
   readonly sinceMs: number
 }
 
-/** Decides when a session has expired, be it another process's or an earlier one of this process. */
 export class Leases {
   readonly #clock: Clock
   readonly #serverClock: ServerClock
@@ -35,17 +41,28 @@ export class Leases {
   }
 
   /**
-   * The time until the session expires, or until it has gone unrenewed for `leases` of its leases. The second limit
-   * replaces a dead leader even if the server's clock was set back. An expiry that another clock may have written
-   * counts only after the lease of that renewal has certainly passed.
+   * Returns how long it is until the session may be deleted. Normally that is its expiry, but three things can go wrong
+   * with the server's clock.
+   *
+   * It may step forward, so that a running lease looks expired. `expiresAtMs` therefore ignores such a step within the
+   * last lease.
+   *
+   * It may not be the clock that wrote the expiry, as after a failover of MongoDB, and the two may differ by any
+   * amount. So the expiry counts only from `trustedFromMs`, when this process has seen the same clock, or the unchanged
+   * row, for a lease. By then either the present clock has written the expiry, or that lease has run out anyway.
+   *
+   * It may step back by an hour, so that a dead leader looks alive for that hour. But a leader counts its lease from
+   * before it sent the renewal, and so from before we first read the result. Once we have seen the row unchanged for a
+   * lease, that leadership has ended, whatever the expiry says. A standby renews less often, so a caller that may be
+   * looking at one passes `STANDBY_LEASES` as `leases`.
    */
   leftMs(row: SessionRow, leases = 1): number {
     const nowMs = this.#clock.monotonicMs()
     const known = this.#observed.get(row.id)
     const sinceMs = known?.row.expiresAtUs === row.expiresAtUs ? known.sinceMs : nowMs
     const expiresAtMs = this.#serverClock.latestMs(row.expiresAtUs, row.leaseMs)
-    const certainAtMs = Math.min(sinceMs, this.#serverClock.sameSinceMs) + row.leaseMs
-    return Math.min(Math.max(expiresAtMs, certainAtMs), sinceMs + leases * row.leaseMs) - nowMs
+    const trustedFromMs = Math.min(sinceMs, this.#serverClock.sameSinceMs) + row.leaseMs
+    return Math.min(Math.max(expiresAtMs, trustedFromMs), sinceMs + leases * row.leaseMs) - nowMs
   }
 
   #forgetOld(): void {

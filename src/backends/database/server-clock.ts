@@ -1,3 +1,12 @@
+/**
+ * Translates the server's times to the monotonic clock of this process.
+ *
+ * Each answer carries the server's time, and so gives an *offset* between the two clocks. The newest offset alone would
+ * be unsafe: if the server's clock steps forward by a minute, every lease that was written before the step seems to end
+ * a minute early, while its leader goes on working. So a caller names a window, such as one lease, and gets the lowest
+ * offset within it. A forward step is thus believed only when the window has passed, and a step back at once. An offset
+ * that is too low only makes a lease seem longer.
+ */
 import type { Clock } from '../../seams/clock.ts'
 import type { View } from './election-table.ts'
 
@@ -7,17 +16,16 @@ const REMEMBERED_MS = 3 * 3_600_000
 interface Offset {
   /** The server's time minus `clock.monotonicMs()`. The delay of an answer can only make it too low. */
   readonly ms: number
-  /** When a higher offset was first seen after it. */
+  /** When the next answer arrived, because this offset may have held until then. Infinity for the newest. */
   untilMs: number
 }
 
-/**
- * Translates the server's times to the monotonic clock of this process. It uses the lowest recent offset between the
- * two, so a forward step of the server's clock ends no lease early.
- */
 export class ServerClock {
   readonly #clock: Clock
-  /** Ascending by offset and by time, so the first entry within a window is the lowest. */
+  /**
+   * The offsets that can still be the lowest of some window. Every window ends now, so an offset is dropped as soon as
+   * a later one is as low. The rest ascend by offset and by time, and the first within a window is its lowest.
+   */
   #offsets: Offset[] = []
   #clockId: View['clockId']
   #sameSinceMs = -Infinity
@@ -31,7 +39,14 @@ export class ServerClock {
     return this.#sameSinceMs
   }
 
-  /** Call it with each answer to a session. */
+  /**
+   * Call this with each answer to a session. `clockId` tells whose clock gave the time in that answer:
+   *
+   * - A string names the primary of a MongoDB replica set, which keeps its identity through a failover but gets another
+   *   clock. When the name is new, we can vouch only for times that are written from now on.
+   * - Null means that MongoDB's routers each fill in the time from their own clock, so we can never vouch for one.
+   * - Undefined stands for any other store, whose clock counts as always the same.
+   */
   sawSource(clockId: View['clockId']): void {
     if (clockId === this.#clockId) return
     this.#clockId = clockId

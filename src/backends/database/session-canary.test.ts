@@ -1,5 +1,4 @@
-/** Tests the table in README.md, which maps what a process finds in its own row to a sign of data loss. */
-import { readFileSync } from 'node:fs'
+/** Maps what a process finds in its own row to a sign of data loss. */
 import { describe, expect, it } from 'vitest'
 import type { View } from './election-table.ts'
 import { examine, type Expected, type Finding } from './session-canary.ts'
@@ -101,15 +100,8 @@ const TABLE: readonly (readonly [Finding['verdict'], Finding['sign'], string, Ca
 ]
 
 describe("a process's own row", () => {
-  it.for(TABLE)('is %s (doubt: %s) if %s', ([verdict, sign, , given]) => {
+  it.for(TABLE)('is %s (sign: %s) if %s', ([verdict, sign, , given]) => {
     expect(find(given)).toMatchObject({ verdict, sign })
-  })
-
-  it('has the verdicts and signs of data loss that the design note lists', () => {
-    const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8')
-    const listed = [...readme.matchAll(/^\| `([a-z-]+)` \|.*\| (\w+) \|$/gm)]
-    const pairs = (rows: readonly (readonly unknown[])[]) => new Set(rows.map((row) => row.join(' ')))
-    expect(pairs(listed.map((row) => row.slice(1)))).toEqual(pairs(TABLE.map((row) => row.slice(0, 2))))
   })
 })
 

@@ -1,6 +1,11 @@
 /**
  * This process's own session row, which serves as a canary for data loss. Each renewal replaces the expiry that the
  * previous one wrote, so an older expiry or a missing row reveals that the store has lost writes.
+ *
+ * The hard part is to tell that from two ordinary events, because a false alarm makes every process wait. A renewal
+ * that got no answer may have changed the expiry after all, and a rival may have deleted the row because it had
+ * expired. `SessionCanary` sends the session's requests and remembers what they have written or may have written, and
+ * `examine` compares that with the row in each answer.
  */
 import { sessionGone } from '../../runtime/session/failures.ts'
 import type { Bid, Call, SessionIdentity, View } from './election-table.ts'
@@ -12,7 +17,7 @@ import type { Snapshot } from './snapshot.ts'
 /** On a server without an identity, the row is renewed at this interval. A failover takes longer than two intervals. */
 const BEAT_SHARE = 1 / 10
 const BEAT_MAX_MS = 1000
-/** A renewal is retried if an earlier one has arrived late and changed the expiry. */
+/** How often `sync` tries a renewal that finds another expiry than it expected. */
 const ATTEMPTS_MAX = 3
 
 export interface CanaryRequest {
@@ -51,13 +56,22 @@ export interface Expected {
   readonly askedMs: number | undefined
 }
 
-/** What a process can find in its own row, and which sign of data loss that is. README.md explains each verdict. */
+/**
+ * What a process can find in its own row, and which sign of data loss that is. `lost` is evidence of a loss, and `away`
+ * only means that the process could have missed one. `DataLossTracker` explains the wait after each.
+ */
 const SIGN_AFTER = {
+  /** This request has replaced the expiry that the process wrote last. */
   renewed: 'none',
+  /** The row still has that expiry. */
   unchanged: 'none',
+  /** The row has a new expiry, which a renewal without an answer may have written. */
   'late-renewal': 'none',
+  /** The row has an expiry that was already replaced, or one that no renewal explains. */
   'rolled-back': 'lost',
+  /** The row is missing or another session's, although it cannot have expired by either clock. */
   vanished: 'lost',
+  /** The row is missing or another session's, and may have expired. */
   evicted: 'away',
 } as const
 
@@ -70,6 +84,7 @@ export interface Finding {
    * A server without an identity may have failed over since the last renewal, which is a separate sign of data loss.
    */
   readonly isUnwatched: boolean
+  /** False if the row is missing, has expired, or belongs to a store with another scope. The session then ends. */
   readonly isAlive: boolean
 }
 
@@ -108,13 +123,23 @@ export class SessionCanary {
     return this.#unanswered === undefined ? (this.#context.env.clock.monotonicMs() - sentAtMs) / forMs : 1
   }
 
-  /** Sends a request that has reached the head of the queue. @throws BACKEND_UNAVAILABLE if the session has ended */
+  /**
+   * Sends a request that has reached the head of the queue, and examines the session's row in the answer.
+   *
+   * A renewal is a compare-and-set on the expiry that we wrote last, so it fails if an unanswered renewal or a rollback
+   * has left another one. The session may well be alive then. But the leader will count its lease from this request,
+   * and would outlast a row that an earlier request has written. So the renewal is repeated from the expiry that was
+   * found, and this resolves only when one has succeeded.
+   * @throws BACKEND_UNAVAILABLE if the session has ended, or no attempt has renewed it
+   */
   async sync({ names, bids, forMs, isStandby = false }: CanaryRequest, call: Call): Promise<Snapshot> {
     const { env, dataLoss, leases, table } = this.#context
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
-      const earlier = this.#unanswered
+      const earlierUnanswered = this.#unanswered
       const renewal = forMs === undefined ? undefined : { fromUs: this.#written.expiresAtUs, forMs, bids }
+      // Without an answer the call below throws, so the renewal is noted beforehand. Only the first of a series is
+      // kept, with the shortest TTL that any of them can have asked for.
       if (renewal !== undefined) this.#unanswered ??= { sentAtMs, forMs: this.#leaseMs }
       const request = {
         session: this.#session,
@@ -124,9 +149,10 @@ export class SessionCanary {
       }
       const snapshot = await this.#context.sync(request, call)
       const { view } = snapshot
-      // A table may have repeated this renewal itself, after a conflict.
+      // Even this renewal can explain a new expiry without `isRenewed`, because a table may have repeated it after a
+      // conflict. But it has had its answer, so only an earlier one can still arrive.
       const unconfirmedRenewal = this.#unanswered
-      this.#unanswered = earlier
+      this.#unanswered = earlierUnanswered
       if (view === undefined || !this.#learn(view, { unconfirmedRenewal, askedMs: forMs })) {
         if (view === undefined) dataLoss.recordLostWrites({ reason: 'empty' })
         this.#ended()
@@ -134,7 +160,13 @@ export class SessionCanary {
       }
       if (view.isRenewed)
         this.#wrote({ expiresAtUs: view.candidateSession!.expiresAtUs, sentAtMs, forMs: forMs! })
-      // A standby's row may stay unchanged for longer than a lease, so its age would prove nothing.
+      // If this session expires during a failover, the next one of this process has to wait until it may delete the
+      // row. `leases` learns of each expiry now, so that it need not watch the row for another lease then. An expiry
+      // whose answer was lost has not been seen, and does cost that lease.
+      //
+      // A standby's renewal is left out, because its row stays unchanged for longer than a lease. On MongoDB a bid does
+      // not renew it either. After a lost reply to a bid, another candidate id on the same backend would otherwise take
+      // this living session for a leader that has been silent for a lease.
       if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.candidateSession!)
       await dataLoss.warnOthers(table, call)
       if (renewal === undefined || view.isRenewed) return snapshot
@@ -167,6 +199,8 @@ export class SessionCanary {
     if (isUnwatched) dataLoss.recordPossibleFailover()
     if (sign === 'lost') dataLoss.recordLostWrites({ afterMs: lastSeenAtMs })
     if (sign === 'away') dataLoss.recordSessionExpiry()
+    // The next renewal has to start from the expiry that was found. We do not know when a rolled-back one was written,
+    // so its TTL counts as used up, which makes a renewal due.
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
       const sentAtMs = verdict === 'late-renewal' ? request.unconfirmedRenewal!.sentAtMs : -Infinity
       this.#wrote({ expiresAtUs: view.candidateSession!.expiresAtUs, sentAtMs, forMs: this.#leaseMs })
@@ -201,6 +235,11 @@ export function examine(view: View, nowMs: number, expected: Expected): Finding 
   }
 }
 
+/**
+ * After an unanswered renewal, an unexpected expiry may be its work, but the store may also have been rolled back
+ * during that very silence. So the expiry is accepted only if a later renewal can have written it (`leastNextUs`). A
+ * standby's earlier expiries can pass that test too, which is why they are remembered in `replacedUs`.
+ */
 function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expected): Verdict {
   const { leaseMs, written, replacedUs, unconfirmedRenewal } = expected
   if (isRenewed) return 'renewed'
@@ -209,14 +248,22 @@ function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expe
   return isNew && unconfirmedRenewal !== undefined ? 'late-renewal' : 'rolled-back'
 }
 
-/** Others delete a session only after it has expired. A bid may have cut its TTL to one lease. */
+/**
+ * Others delete a session only after it has expired. So if the row is gone while both our clock and the server's say
+ * that it had time left, the store has lost it. That time may be shorter than we last wrote: a bid cuts a standby's TTL
+ * to one lease, and this request or an unanswered one may have done so before the row was deleted.
+ */
 function verdictOnAbsence(ageMs: number, nowUs: number, expected: Expected): Verdict {
   const { written, unanswered, askedMs = Infinity } = expected
   const ttlMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)
   return ageMs < ttlMs && nowUs < written.expiresAtUs ? 'vanished' : 'evicted'
 }
 
-/** No renewal after `written` can have written an earlier expiry, unless the server's clock was set back. */
+/**
+ * Returns the earliest expiry that a renewal after `written` can write, unless the server's clock was set back. That is
+ * one lease after `written` took effect. For a leader it is the present expiry, but for a standby it is two leases
+ * before that, because a standby renews for three leases and a bid for only one.
+ */
 function leastNextUs({ expiresAtUs, forMs }: Written, leaseMs: number): number {
   return expiresAtUs - (forMs - leaseMs) * 1000
 }

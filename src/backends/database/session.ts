@@ -1,4 +1,17 @@
-/** One session in a database: a row that expires, and the elections that point to it. */
+/**
+ * One session in a database: a row that expires, and the elections that point to it. One write renews them all.
+ *
+ * The runtime extends a leader's deadline whenever `renew` resolves, so this class decides when a renewal counts. It is
+ * not enough that the session's row was renewed, because the store may have lost a win and kept the session. A renewal
+ * therefore also rereads elections: some in turn, and all of them after a sign of data loss.
+ *
+ * A session that neither holds an election nor bids for one is a *standby*. It is renewed for three leases at a time,
+ * which saves writes. Besides `renew`, two other kinds of request can renew the row, although they extend no deadline:
+ * the reads and bids of campaigns (`#sync`), and extra renewals, which follow a notification or a timer, the *beat*
+ * (`#scheduleBeat`). Every renewal goes through `session-canary.ts`, which checks the row in its answer.
+ *
+ * The rest is fairness rather than safety. After a release the session *yields*, so that others get a turn (`acquire`).
+ */
 import type { Cancellable, Metadata, SessionTicket } from '../../contract/backend.ts'
 import type { Claim, SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
 import type { Timer } from '../../seams/clock.ts'
@@ -61,10 +74,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly #yields = new Map<string, { readonly atMs: number; readonly forPollsMs: number }>()
   readonly #askedToResign = new WeakSet<Campaign>()
   readonly #unlisten: () => void
-  /** The check of all elections that follows the sign of data loss with this `DataLossTracker.version`. */
-  #check: { readonly version: number; readonly done: Promise<unknown> } | undefined
+  /** The latest check of all elections, and how many signs of data loss it covers. */
+  #fullCheck: { readonly signCount: number; readonly done: Promise<unknown> } | undefined
   #livenessLock: Promise<void> | undefined
-  #extraRenewalTimer: Timer | undefined
+  #beatTimer: Timer | undefined
   #isOver = false
 
   constructor(context: DatabaseContext, joined: JoinedSession, { sweeper, on, closed }: SessionOptions) {
@@ -76,7 +89,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#context = context
     this.#sweeper = sweeper
     this.#closed = closed
-    this.#check = { version: context.dataLoss.signCount, done: Promise.resolve() }
+    this.#fullCheck = { signCount: context.dataLoss.signCount, done: Promise.resolve() }
     this.#canary = new SessionCanary(context, joined, () => {
       this.#stop()
       on.ended()
@@ -92,8 +105,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
       if (campaign !== undefined) this.#askedToResign.add(campaign)
       return on.handoverRequested(request)
     })
-    // This listener is also called after a reconnect. The server may have crashed before a release reached its disk,
-    // so rows may still point to this session.
+    // An operator's request wakes this listener, and the renewal reads it. A reconnect wakes it too. The server may
+    // then have crashed before a release reached its disk, so rows may still point to this session.
     this.#unlisten = notifier.listen(this.#mailbox.name, () => {
       this.suspectLeftovers()
       if (this.heldOrBidding.size > 0) this.#renew([], {}).catch(() => undefined)
@@ -102,6 +115,11 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     this.#scheduleBeat()
   }
 
+  /**
+   * If this session has just released the election, it yields in two steps. It first lets `YIELD_MS` pass, in which
+   * standbys that get a notification can bid. Standbys that poll need longer (`#headStartMs`), but the campaign waits
+   * for them only if it finds one. An urgent claim skips both steps.
+   */
   async acquire(claim: Claim): Promise<bigint> {
     const { clock } = this.#context.env
     const campaign = this.#campaigns.get(claim.election) ?? new Campaign(this.#context, this, claim)
@@ -139,8 +157,12 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return candidateId !== this.candidateId && isWaiting(this.#context, { election, candidateId }, o)
   }
 
+  /**
+   * The runtime calls this three times per lease, but a standby mostly reports success without sending anything. If it
+   * then wins, its deadline counts from a renewal that never took place. That is safe only because every win comes with
+   * a real renewal (`#sync`), which is sent later and so outlasts that deadline.
+   */
   async renew(o: Cancellable): Promise<number> {
-    // A standby may report a renewal without sending one, because any bid that wins later also renews the session.
     if (this.heldOrBidding.size > 0 || this.#canary.usedShare >= RENEW_ALONE) {
       const due = this.#nextToCheck()
       const renewing = this.#renew(
@@ -195,6 +217,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return campaign.claim.takesTurns === false ? 0 : Math.min(pollMs, ledMs - YIELD_MS)
   }
 
+  /**
+   * Sends a batch of the campaigns' reads and bids. A table that takes bids separately gets them outside the session's
+   * queue, so that a batch that hangs does not hold up the renewals. A second request then renews and reads their rows.
+   */
   async #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
     const { table, sessionQueue } = this.#context
     const names = exchanges.map(({ name }) => name)
@@ -204,19 +230,27 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     return sessionQueue.run((next) => this.#sync(names, [], next), call)
   }
 
+  /**
+   * Decides whether a request of the campaigns also renews the session. It has to if it may reveal a win, be it that of
+   * its own bid or of an earlier one. A standby's row may have been unchanged for a while, and rivals take a leader for
+   * dead once its row has been unchanged for a lease (`leases.ts`), which could be before the winner's deadline.
+   *
+   * Otherwise a standby renews with a read to save a request, and a leader only if its last renewal got no answer or
+   * has run out.
+   */
   #sync(names: readonly string[], bids: readonly Bid[], call: Call): Promise<Snapshot> {
     const isStandby = this.heldOrBidding.size === 0
-    // A read may find the win of an earlier bid. It counts only together with a renewal.
     const mayWin = bids.length > 0 || names.some((name) => this.heldOrBidding.has(this.#campaigns.get(name)!))
     const isDue = mayWin || this.#canary.usedShare >= (isStandby ? RENEW_WITH_READ : 1)
     return this.#canary.sync({ names, bids, isStandby, forMs: isDue ? this.#ttlMs : undefined }, call)
   }
 
+  /** Renews the session, and reads the mailbox and the given elections in the same request. */
   async #renew(elections: readonly string[], { signal }: Cancellable): Promise<Snapshot> {
     const names = [this.#mailbox.name, ...elections]
     const send = (call: Call): Promise<Snapshot> =>
       this.#canary.sync({ names, bids: [], forMs: this.#ttlMs }, call)
-    this.#extraRenewalTimer?.cancel()
+    this.#beatTimer?.cancel()
     const sentAtMs = this.#context.env.clock.monotonicMs()
     const snapshot = await this.#context.sessionQueue
       .run(send, { signal, isRenewal: true })
@@ -227,21 +261,23 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * Renews more often than the lease requires, either to detect failovers or to poll the mailbox if no notifications
-   * arrive.
+   * Renews more often than the lease requires, for one of two reasons. A server without an identity does not reveal a
+   * failover, so every session renews so often that a failover shows as a gap (`SessionCanary.beatMs`). And without
+   * notifications, a leader has to poll its mailbox for operators' requests, which a standby need not do.
    */
   #scheduleBeat(fromMs = this.#context.env.clock.monotonicMs()): void {
     const { env, notifier } = this.#context
     const { beatMs } = this.#canary
-    this.#extraRenewalTimer?.cancel()
+    this.#beatTimer?.cancel()
     if (this.#isOver || (beatMs === Infinity && notifier.isReceiving)) return
     const delayMs = fromMs + Math.min(beatMs, POLL_MAX_MS) - env.clock.monotonicMs()
-    this.#extraRenewalTimer = env.clock.setTimer(Math.max(0, delayMs), () => {
+    this.#beatTimer = env.clock.setTimer(Math.max(0, delayMs), () => {
       if (beatMs === Infinity && this.heldOrBidding.size === 0) this.#scheduleBeat()
       else this.#renew([], {}).catch(() => undefined)
     })
   }
 
+  /** A `Set` iterates in the order of insertion, so moving the chosen campaigns to its end gives each a turn. */
   #nextToCheck(): readonly Campaign[] {
     const due: Campaign[] = []
     for (const campaign of this.heldOrBidding) if (due.push(campaign) === CHECKS_PER_RENEWAL) break
@@ -253,22 +289,25 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * The store may have lost a win but kept the session, so after a sign of data loss a renewal counts only once every
-   * row has been reread.
+   * After a loss of data, a rival may find one of our elections vacant, win it, and start working a lease later. If our
+   * renewals went on counting until that election's turn came, we could still be leading then. So after each sign, a
+   * renewal counts only once every row has been reread. Renewals share that check, and if it fails, they fail too and
+   * the next one repeats it.
    */
   async #checkAfterDataLoss(): Promise<void> {
     const { signCount } = this.#context.dataLoss
-    if (this.#check?.version !== signCount)
-      this.#check = {
-        version: signCount,
+    if (this.#fullCheck?.signCount !== signCount)
+      this.#fullCheck = {
+        signCount,
         done: Promise.all([...this.heldOrBidding].map((campaign) => campaign.check())),
       }
-    await this.#check.done.catch((error: unknown) => {
-      this.#check = undefined
+    await this.#fullCheck.done.catch((error: unknown) => {
+      this.#fullCheck = undefined
       throw error
     })
   }
 
+  /** In token mode, this lock lets rivals detect the death of the process. Simultaneous campaigns share a request. */
   #takeLivenessLock(): Promise<void> {
     const { queue, table } = this.#context
     this.#livenessLock ??= queue
@@ -294,7 +333,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   #stop(): void {
     this.#isOver = true
     this.#canary.close()
-    this.#extraRenewalTimer?.cancel()
+    this.#beatTimer?.cancel()
     this.#unlisten()
     for (const campaign of this.#campaigns.values()) campaign.close()
   }
