@@ -1,6 +1,10 @@
 /**
  * Drives the state machine in `lease/` for one candidacy: it runs the timers, sends the requests and feeds back the
- * results.
+ * results. The machine decides when to take, renew or give up the election's record.
+ *
+ * The release is not part of the machine. A candidate can leave while a write is under way, and that write may still
+ * win. So after the end the machine gets the result of that request, although none of its effects are performed any
+ * more, and `release` works out from its state what is left in the store.
  */
 import { isError, isMandateError, MandateError, messageOf } from '../../errors.ts'
 import { attemptLimitMs, type Latency } from '../../lease/latency.ts'
@@ -51,8 +55,9 @@ export class LeaseCandidacy<V extends VersionValue> {
   #answered: Promise<void> = Promise.resolve()
   #update: { readonly metadata: Metadata; readonly settle: (isPublished: boolean) => void } | undefined
   #lastSeen: LeaseSeen<V> | undefined
+  /** Whether the candidacy was leading when it was stopped. */
   #wasLeading = false
-  #asked: 'read' | 'write' = 'read'
+  #lastRequest: 'read' | 'write' = 'read'
 
   constructor(host: LeaseCandidacyHost<V>, claim: Claim) {
     this.#host = host
@@ -79,6 +84,9 @@ export class LeaseCandidacy<V extends VersionValue> {
   /**
    * Overwrites any record that this candidacy has written, or that a pending write may still produce, with a released
    * one.
+   *
+   * The write is conditional, so that it cannot free a successor's record. A conflict does not prove that there is a
+   * successor, because a late write of our own changes the version too. So the record is read and judged again.
    */
   async release(successor: string | undefined): Promise<'released' | 'absent'> {
     await this.#answered
@@ -108,15 +116,14 @@ export class LeaseCandidacy<V extends VersionValue> {
     this.#closed.abort()
   }
 
-  /** Stops the candidacy. The state machine still receives the result of the request in flight. */
   #stop(): void {
     this.#wasLeading = this.#state.phase.is === 'leading'
-    this.#settle()
+    this.#cancelPending()
     this.#watch.stop()
     this.#granted.reject(this.#claim.signal.reason)
   }
 
-  #settle(): void {
+  #cancelPending(): void {
     for (const timer of this.#timers.values()) timer.cancel()
     this.#timers.clear()
     this.#update?.settle(false)
@@ -153,9 +160,9 @@ export class LeaseCandidacy<V extends VersionValue> {
           !isFailureElection(settings.election)
         )
           publish('mandate:slow-renewal', () => ({ election: settings.election, candidateId: settings.id }))
-        return this.#poll(effect)
+        return this.#sendRead(effect)
       case 'write':
-        return this.#take(effect)
+        return this.#sendWrite(effect)
       case 'arm':
         return this.#arm(effect)
       case 'waiting':
@@ -171,7 +178,7 @@ export class LeaseCandidacy<V extends VersionValue> {
       case 'failed':
         return this.#fail(effect.error)
       case 'lost':
-        this.#settle()
+        this.#cancelPending()
         return this.#claim.lost(effect.reason, effect.cause)
       case 'report':
         return env.report({ during: `${effect.during} of ${settings.election}`, error: effect.error })
@@ -181,28 +188,31 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 
   /**
-   * A refusal ends a new candidate, whose setup must be wrong. A candidate that has already led or waited keeps trying.
+   * Rejects `acquire`. A refusal, such as a missing permission, ends the candidacy, which is right for a new
+   * candidate, whose setup must be wrong. But permissions can also be missing for a while, and that must not end
+   * candidates that have already led or waited. For them the refusal is passed on as an outage, so they keep trying.
    */
   #fail(error: unknown): void {
     // A `store` that returns an invalid result may have applied the write, so retries would keep other candidates out.
     const isInvalid = isMandateError(error, 'INVALID_OPTIONS') && error.details.option !== 'store'
-    const isDenied = isForbidden(error) || (this.#asked === 'write' && isInvalid)
-    const hasRun = this.#host.allowed.has(`${this.#asked} ${this.#claim.election}`)
-    this.#granted.reject(isDenied && hasRun ? passing(error) : error)
+    const isDenied = isForbidden(error) || (this.#lastRequest === 'write' && isInvalid)
+    const hasRun = this.#host.allowed.has(`${this.#lastRequest} ${this.#claim.election}`)
+    this.#granted.reject(isDenied && hasRun ? asTemporary(error) : error)
   }
 
-  #poll({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
+  #sendRead({ request, timeoutMs }: Extract<LeaseEffect<V>, { type: 'read' }>): void {
     this.#disarm('look')
-    this.#asked = 'read'
+    this.#lastRequest = 'read'
     this.#answered = this.#read(timeoutMs).then(
       (seen) => this.#step({ type: 'read-done', request, outcome: { is: 'read', ...seen } }),
       (error: unknown) => this.#step({ type: 'read-done', request, outcome: { is: 'failed', error } }),
     )
   }
 
-  #take({ request, next, expect, timeoutMs }: Extract<LeaseEffect<V>, { type: 'write' }>): void {
+  #sendWrite({ request, next, expect, timeoutMs }: Extract<LeaseEffect<V>, { type: 'write' }>): void {
     this.#disarm('look')
-    this.#asked = 'write'
+    this.#lastRequest = 'write'
+    // The lease counts from before the request, because the store may apply the write at any time after this.
     const sentAt = this.#host.env.clock.holderInstant()
     this.#answered = this.#write(next, expect, timeoutMs).then((outcome) =>
       this.#step({ type: 'write-done', request, sentAt, outcome }),
@@ -257,7 +267,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 }
 
-function passing(cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
+function asTemporary(cause: unknown): MandateError<'BACKEND_UNAVAILABLE'> {
   const message = `the store refuses this candidate, which keeps trying: ${messageOf(cause)}`
   return new MandateError('BACKEND_UNAVAILABLE', message, {}, { cause })
 }

@@ -1,4 +1,12 @@
-/** The lifecycle of one session and its candidacies, which is the same for every store. */
+/**
+ * The lifecycle of one session and its candidacies, which is the same for every store. A session is normally one lease
+ * that covers all elections of a candidate id. This class passes each renewal on to the candidacies, makes a new
+ * candidacy wait for the release of the previous one, and ends them all together.
+ *
+ * A session ends in one of three ways: the caller closes it (`#close`), the store ends it (`#ended`), or this class
+ * gives it up because it would otherwise block elections that it cannot lead (`#abandon`). Ending a session at the
+ * store lets successors win, so its leaders are always told before the driver is closed.
+ */
 import type {
   BackendEnv,
   Cancellable,
@@ -75,8 +83,8 @@ export class ManagedSession implements Session {
   #rules: EntryRules | undefined
   #closing: Promise<void> | undefined
   #closingDriver: Promise<boolean> | undefined
-  /** Aborts when the session is not in use any more. */
-  readonly #unused = new AbortController()
+  /** Aborts when the caller closes the session, which cuts short the waits of `#abandon`. */
+  readonly #closedByCaller = new AbortController()
   /** Set once the session is abandoned. Resolves when the store has forgotten it. */
   #forgotten: Promise<unknown> | undefined
 
@@ -156,8 +164,14 @@ export class ManagedSession implements Session {
     return (this.#closing ??= this.#close(o))
   }
 
+  /**
+   * Most stores free a session's elections together with it, so a release for each would be wasted. The session is
+   * then marked as over first, which makes its candidacies end without a request. A store with `releasesFirst` would
+   * keep the elections locked for a while, so there the session stays alive until the releases have been answered, or
+   * the wait for them has run out.
+   */
   async #close(o: Cancellable): Promise<void> {
-    this.#unused.abort()
+    this.#closedByCaller.abort()
     const releasesFirst = this.#driver.releasesFirst === true
     if (!releasesFirst) this.#stop()
     for (const candidacy of [...this.#candidacies.values()]) void candidacy.end('resigned')
@@ -172,7 +186,11 @@ export class ManagedSession implements Session {
     return (this.#closingDriver ??= closeDriver(this.#driver, answer, report))
   }
 
-  /** Costs the same whether the session holds one election or ten thousand. */
+  /**
+   * A caller that listens to `onRenewed` keeps one deadline for all its leaderships, so the candidacies need not be
+   * told one by one, and a renewal costs the same for one election as for ten thousand. A grant that this renewal is
+   * too late to confirm puts itself back into `#unproven`.
+   */
   #renewed(renewal: Renewal): void {
     for (const listener of this.#renewalListeners) listener(renewal)
     if (this.#renewalListeners.length === 0)
@@ -185,7 +203,10 @@ export class ManagedSession implements Session {
   }
 
   /**
-   * Late renewals keep all other candidates out, although this one can never start leading, so it eventually gives up.
+   * Suppose that every answer takes longer than the lease. Each renewal still reaches the store, which therefore keeps
+   * the election for this session. But its lease has run out when the answer arrives, so the win is never reported.
+   * This candidate would not lead, and no other could. A short spell of this is waited out, and after `UNPROVEN_LEASES`
+   * the session is given up.
    */
   #renewedLate({ grantedMs }: Renewal): void {
     const now = this.#options.env.clock.monotonicMs()
@@ -203,6 +224,7 @@ export class ManagedSession implements Session {
     return this.#over.signal.aborted
   }
 
+  /** Ends all candidacies without releasing them, because the store frees their elections with the session. */
   #ended(given: LossReason | undefined, cause: unknown): void {
     if (this.#isOver) return
     const reason = given ?? (this.#host.liveRenewal(undefined) === undefined ? 'session-lost' : 'revoked')
@@ -213,8 +235,16 @@ export class ManagedSession implements Session {
   }
 
   /**
-   * Ends the session at the store, so that elections which it may not release become free. Its candidates campaign
-   * again on the next session.
+   * Gives up a session that the store may still keep: it is forbidden to release an election, its renewals arrive too
+   * late, or the store has been silent for too long. Ending the session is the only way left to free its elections. Its
+   * candidates campaign again on the next one.
+   *
+   * The session may also lead other elections. Those leaders are told at once, but their work needs time to stop, and
+   * closing the session would let their successors start immediately. So if there are any, the session is first left
+   * without renewals for a lease.
+   *
+   * The store may refuse the next session of this candidate id as a duplicate while it still has this one. So `ended`
+   * resolves only when the store has confirmed the close, or else after another lease.
    */
   #abandon(cause: unknown): void {
     // If each election has its own lease, that lease expires by itself.
@@ -224,12 +254,13 @@ export class ManagedSession implements Session {
     const isLeading = this.#held().length > 0 && this.#host.liveRenewal(undefined) !== undefined
     this.#ended('session-lost', cause)
     const { clock } = this.#options.env
-    const lease = (): Promise<void> =>
-      pauseAtMost(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#unused.signal)
+    const waitOutLease = (): Promise<void> =>
+      pauseAtMost(clock, this.#renewals.leaseMs * FORGET_LEASES, this.#closedByCaller.signal)
     // A failure here is not reported, because the store's refusal of this session already was.
     const close = (): Promise<boolean> => this.#closeDriver({}, () => undefined)
-    // Leaders of the session's other elections get the rest of their lease to stop.
-    void (isLeading ? lease().then(close) : close()).then((is) => forgotten.resolve(is ? undefined : lease()))
+    void (isLeading ? waitOutLease().then(close) : close()).then((isClosed) =>
+      forgotten.resolve(isClosed ? undefined : waitOutLease()),
+    )
   }
 
   #stop(): void {
@@ -267,6 +298,7 @@ export class ManagedSession implements Session {
     }
   }
 
+  /** Makes room for the next candidacy in this election, which `enter` holds back until `released` has resolved. */
   #forget(candidacy: ManagedCandidacy, released: Promise<void>): void {
     const { election } = candidacy.claim
     this.#unproven.delete(candidacy)
