@@ -1,3 +1,12 @@
+/**
+ * The object that a leader holds, from its win to its release. A successor may start as soon as the store has released
+ * the election, so the leader's work has to be over by then. However a leadership ends, it therefore takes the same
+ * steps: `isValid()` turns false, the signal aborts, the work stops, and only then is the release sent.
+ *
+ * `end` takes the first two steps, synchronously. `release` waits for any work that was registered with `drainFirst`,
+ * and takes the last. If the lease runs out instead, the store waits for nobody. The leader then relies on its
+ * deadline, which passes before the lease does (`session-deadline.ts`).
+ */
 import { checkCandidateId } from '../contract/backend.ts'
 import { isFailureElection } from '../contract/failure-names.ts'
 import { releaseOf } from '../contract/spread-names.ts'
@@ -74,10 +83,6 @@ export interface Win {
   readonly onHandoverRequest: ((request: HandoverRequest) => unknown) | undefined
 }
 
-/**
- * A leadership from its win to its release. It always ends in the same order: `isValid()` turns false, the signal
- * aborts, the work stops, and finally the store releases the election.
- */
 export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   readonly candidateId: string
   readonly electionName: string
@@ -105,9 +110,10 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   /** Whether the win was published. If not, the end is not published either. */
   #isElected = false
   #reason: LossReason | undefined
-  /** Whether the store ended the leadership, so that there is nothing to release. */
-  #isReleased = false
+  /** Whether the session has ended the candidacy, in which case it also sends any release that is needed. */
+  #hasCandidacyEnded = false
   #drained: Promise<void> | undefined
+  /** A call of `transfer`, which is carried out in place of the release. */
   #successor:
     | { readonly to: string; readonly o: Cancellable; readonly answer: (is: HandOverResult) => void }
     | undefined
@@ -156,6 +162,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this[notice]
   }
 
+  /** Reads the clock each time. After a pause, the timer that ends the leadership may not have run yet. */
   readonly isValid = (): boolean => {
     if (this.#isHeld && this.#win.deadline.holds()) return true
     this[notice].seen()
@@ -219,7 +226,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   endedByStore(reason: LossReason, cause: unknown): void {
-    this.#isReleased = true
+    this.#hasCandidacyEnded = true
     this.end(reason, cause)
   }
 
@@ -254,23 +261,33 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     return this.#failure
   }
 
-  /** Ends the leadership once: first `isValid()`, then `signal`, then `lost`, even if a listener throws. */
+  /**
+   * Ends the leadership in this process, and starts its release. The signal's listeners run inside this call, and may
+   * check `isValid()` or end the leadership again, so its state changes before they are told. The release starts even
+   * if one of them throws, or the session would go on renewing an election that nobody leads.
+   *
+   * Only the first call counts. If a check has already found the deadline passed, the leadership ended then, and keeps
+   * that reason.
+   */
   end(reason: LossReason, cause?: unknown): void {
     this.#isHeld = false
     if (this.#reason !== undefined) return
     const { deadline } = this.#win
-    const known = deadline.lapse ?? reason
-    this.#reason = known
+    const firstReason = deadline.lapse ?? reason
+    this.#reason = firstReason
     deadline.remove(this)
     try {
-      this[notice].announce(known, () => this.#lossError(known, cause))
+      this[notice].announce(firstReason, () => this.#lossError(firstReason, cause))
     } finally {
       void this.release()
     }
-    if (this.#isElected) publish('mandate:lost', () => ({ ...this.#about(), reason: known }))
+    if (this.#isElected) publish('mandate:lost', () => ({ ...this.#about(), reason: firstReason }))
   }
 
-  /** Makes the release wait for `drained`. The lease is still renewed until then. */
+  /**
+   * Makes the release wait for `drained`, because work takes time to stop after its signal has aborted. The lease is
+   * still renewed until then, which keeps the successor out. Call it before the leadership ends.
+   */
   drainFirst(drained: Promise<void> | undefined): void {
     this.#drained = drained
   }
@@ -284,27 +301,36 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     this.#working = working
   }
 
-  /** Ends the leadership, and resolves when the store has released it. Never rejects. */
+  /**
+   * Ends the leadership, and resolves when the store has released it. Never rejects.
+   *
+   * This method and `end` call each other, so that a caller of either gets both, with the end first. That does not
+   * loop: `end` returns early once it has a reason, and all calls of this method share one release.
+   */
   release(): Promise<void> {
     this.end('resigned')
-    return (this.#releasing ??= this.#giveBack())
+    return (this.#releasing ??= this.#releaseWhenDrained())
   }
 
-  async #giveBack(): Promise<void> {
+  /**
+   * A transfer is a release too, so it also waits for the work. If the store carries it out, the candidacy ends with
+   * it. If it is refused, this process has stopped leading all the same, so the election is released as usual.
+   */
+  async #releaseWhenDrained(): Promise<void> {
     await this.#drained
     const { candidacy, settings } = this.#win
     if (this.#successor !== undefined) {
       const { to, o, answer } = this.#successor
       let is: HandOverResult = 'refused'
       try {
-        if (!this.#isReleased) is = await candidacy.transfer(to, o)
+        if (!this.#hasCandidacyEnded) is = await candidacy.transfer(to, o)
       } catch (error) {
         is = 'unknown'
         this.#report(`transfer of election '${this.electionName}'`, error)
       }
       answer(is)
     }
-    if (!this.#isReleased) await leave(candidacy, settings)
+    if (!this.#hasCandidacyEnded) await leave(candidacy, settings)
   }
 
   // ---- diagnostics ------------------------------------------------------------------------------------------------
