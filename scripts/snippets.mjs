@@ -35,7 +35,12 @@ function pagesOf(root) {
       )
     : []
   const pages = ['README.md', ...docs.map((name) => `docs/${name}`)]
-  for (const optional of ['ARCHITECTURE.md', 'CONTRIBUTING.md', 'examples/custom-backend/README.md']) {
+  for (const optional of [
+    'ARCHITECTURE.md',
+    'CONTRIBUTING.md',
+    'examples/custom-backend/README.md',
+    'examples/migrations/README.md',
+  ]) {
     if (existsSync(join(root, optional))) pages.push(optional)
   }
   return pages

@@ -1,4 +1,5 @@
 import { createElection } from 'mandate'
+import { fenceOf, postgresGuard } from 'mandate/fencing'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
 
@@ -7,26 +8,39 @@ const migrations = [
   "INSERT INTO customers (name) VALUES ('first')",
 ]
 
-async function migrate(pool) {
-  await pool.query('CREATE TABLE IF NOT EXISTS migrations (number int PRIMARY KEY)')
-  const { rows } = await pool.query('SELECT number FROM migrations')
-  const isDone = new Set(rows.map(({ number }) => number))
-  for (const [number, statement] of migrations.entries()) {
-    if (isDone.has(number)) continue
-    // PostgreSQL makes one transaction of statements that are sent together.
-    await pool.query(`${statement}; INSERT INTO migrations VALUES (${number})`)
-    console.log(`${process.pid} made migration ${number}`)
-  }
-  return 'done'
-}
-
+const prefix = 'ops.mandate'
 const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
-const election = createElection({ name: 'migrations', backend: postgres({ database: pool }) })
+const guard = postgresGuard({ elections: prefix, pool })
+const election = createElection({ name: 'migrations', backend: postgres({ database: pool, prefix }) })
+
+async function migrate(leadership) {
+  const client = await pool.connect()
+  try {
+    await client.query('BEGIN')
+    // The check comes before the read, so that no other replica can migrate between the read and the commit.
+    await guard.check(client, fenceOf(leadership))
+    await client.query('CREATE TABLE IF NOT EXISTS migrations (number int PRIMARY KEY)')
+    const { rows } = await client.query('SELECT number FROM migrations')
+    const pending = [...migrations.keys()].filter((number) => !rows.some((row) => row.number === number))
+    for (const number of pending) {
+      await client.query(migrations[number])
+      await client.query('INSERT INTO migrations VALUES ($1)', [number])
+    }
+    await client.query('COMMIT')
+    for (const number of pending) console.log(`${process.pid} made migration ${number}`)
+  } finally {
+    // Closing the connection rolls back whatever was not committed.
+    client.release(true)
+  }
+}
 
 // Each replica leads once, one after the other. The first one migrates, and the others find nothing to do.
 // A migration cannot be aborted. So a replica that loses its leadership waits for it, for an hour at most.
-await election.lead(() => migrate(pool), { onError: () => 'stop', drainMs: 3_600_000 })
+const work = (leadership) => migrate(leadership).then(() => true)
+const hasMigrated = await election.lead(work, { onError: () => 'stop', drainMs: 3_600_000 })
 await election.close()
+// If you close the election or its backend at shutdown, `lead()` resolves with undefined.
+if (!hasMigrated) throw new Error('closed before the migrations were done')
 
 console.log(`${process.pid} starts`)
 await pool.end()

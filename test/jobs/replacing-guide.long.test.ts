@@ -5,20 +5,24 @@ import { memory } from '../../src/backends/memory.ts'
 import type { Backend } from '../../src/index.ts'
 import { createJobs, type Jobs, type JobsOptions } from '../../src/jobs/index.ts'
 import { testCluster } from '../../src/testing/index.ts'
-import { documentedExample } from '../conformance/documented-example.ts'
+import { documentedCode, documentedExample, importWithSources } from '../conformance/documented-example.ts'
 
 const HOUR_MS = 3_600_000
 
 const { startCleanup } = await documentedExample<{
   startCleanup: (backend: Backend, intervalMs: number, cleanUp: (signal: AbortSignal) => unknown) => Jobs
 }>('guides/replacing', '## A timer')
-const { applySetting } = await documentedExample<{
-  applySetting: (jobs: Jobs, expression: string | undefined, prune: () => unknown) => Promise<void>
-}>('guides/replacing', '## A job that users switch off')
-
 const { withErrors } = await documentedExample<{
   withErrors: (logger: object) => JobsOptions['logger']
 }>('guides/replacing', '## A log of errors')
+
+/** The recipe keeps state in its module, so each replica loads a copy. */
+async function settingOf(replica: string, jobs: Jobs, prune: () => unknown) {
+  const { applySetting } = await importWithSources<{
+    applySetting: (jobs: Jobs, expression: string | undefined, prune: () => unknown) => Promise<void>
+  }>(`setting-${replica}`, documentedCode('guides/replacing', '## A job that users switch off'))
+  return (expression: string | undefined) => applySetting(jobs, expression, prune)
+}
 
 const newCluster = () => testCluster({ now: new Date('2027-03-01T02:30:00Z'), leaseMs: HOUR_MS })
 
@@ -76,9 +80,10 @@ it('a job that was switched off for two nights starts with its next tick, and re
   const processes = ['a', 'b'].map((id) => cluster.process(id))
   const replicas = processes.map(({ backend }) => createJobs({ name: 'jobs', backend, logger: false }))
   const prune = vi.fn()
+  const settings = await Promise.all(replicas.map((jobs, index) => settingOf(`${index}`, jobs, prune)))
   const runsWith = async (expression: string | undefined, hours: number): Promise<number> => {
     prune.mockClear()
-    await cluster.run(Promise.all(replicas.map((jobs) => applySetting(jobs, expression, prune))))
+    await cluster.run(Promise.all(settings.map((apply) => apply(expression))))
     await cluster.advance(hours * HOUR_MS)
     return prune.mock.calls.length
   }
@@ -89,4 +94,29 @@ it('a job that was switched off for two nights starts with its next tick, and re
   expect(await runsWith('0 3 * * *', 1)).toBe(1)
   expect(processes.flatMap(({ failures }) => failures)).toEqual([])
   await cluster.run(Promise.all(replicas.map((jobs) => jobs.close())))
+})
+
+const [DAILY, HOURLY] = ['0 3 * * *', '0 * * * *']
+
+it.each([
+  { name: 'on and off', settings: [HOURLY, undefined], runs: 0 },
+  { name: 'off and on', settings: [undefined, HOURLY], runs: 3 },
+  { name: 'two schedules', settings: [HOURLY, DAILY], runs: 1 },
+  { name: 'a schedule and a typo', settings: [HOURLY, 'typo'], runs: 3 },
+  { name: 'off and a typo', settings: [HOURLY, undefined, 'typo'], runs: 0 },
+  { name: 'a typo and its correction', settings: [HOURLY, 'typo', DAILY], runs: 1 },
+])('of $name in quick succession, the last valid setting holds', async ({ name, settings, runs }) => {
+  const cluster = newCluster()
+  const jobs = createJobs({ name: 'jobs', backend: cluster.process('a').backend, logger: false })
+  const prune = vi.fn()
+  const apply = await settingOf(name, jobs, prune)
+  const results = await cluster.run(Promise.allSettled(settings.map(apply)))
+  expect(results).toMatchObject(
+    settings.map((each) =>
+      each === 'typo' ? { reason: { code: 'INVALID_OPTIONS' } } : { status: 'fulfilled' },
+    ),
+  )
+  await cluster.advance(3 * HOUR_MS)
+  expect(prune).toHaveBeenCalledTimes(runs)
+  await cluster.run(jobs.close())
 })

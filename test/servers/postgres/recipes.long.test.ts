@@ -24,7 +24,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-testRecipes(() => postgres({ database: server.url, onBackgroundFailure: () => undefined }))
+testRecipes(postgres, () => server.url)
 
 it('the connections from Knex and TypeORM share an election', async () => {
   const db = knex({ client: 'pg', connection: server.url })

@@ -11,7 +11,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-testRecipes(() => redis({ database: server.url, leaseMs: 5000, onBackgroundFailure: () => undefined }))
+testRecipes(redis, () => server.url)
 
 it.each([
   { former: 9n, newer: 10n },
