@@ -1,4 +1,3 @@
-import { once } from 'node:events'
 import { createElection, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
@@ -19,30 +18,43 @@ class Poller {
 
 const services = [new Poller()]
 
-const lead = async ({ signal }) => {
-  const over = once(signal, 'abort')
+// This long after the abort, `lead()` stops waiting for the services. The next leader can then start them, even in this
+// same process, so the process exits a second earlier unless they have stopped.
+const drainMs = 10_000
+
+const lead = async (leadership) => {
+  let deadline
+  const setDeadline = () => {
+    deadline ??= setTimeout(exit, drainMs - 1000, new Error('the services did not stop in time'))
+  }
+  // The time also runs while a start() is still pending.
+  void leadership.lost.then(setDeadline)
+
   const started = []
   try {
     for (const service of services) {
+      if (!leadership.isValid()) return
       await service.start()
       started.unshift(service)
     }
-    await over
+    await leadership.lost
   } finally {
-    for (const service of started) await stop(service)
+    setDeadline()
+    await stopAll(started).catch(exit)
+    clearTimeout(deadline)
   }
+}
+
+async function stopAll(started) {
+  for (const service of started) await service.stop()
 }
 
 /** A service that cannot stop would go on beside the next leader, so the process ends. */
-async function stop(service) {
-  try {
-    await service.stop()
-  } catch (error) {
-    console.error(error)
-    process.exit(1)
-  }
+function exit(error) {
+  console.error(error)
+  process.exit(1)
 }
 
 const election = createElection({ name: 'services', backend })
-await election.lead(lead, { signal: shutdownSignal() })
+await election.lead(lead, { signal: shutdownSignal(), drainMs })
 await election.close()
