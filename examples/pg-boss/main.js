@@ -14,7 +14,7 @@ await boss.start()
 await boss.createQueue('reports')
 
 // One replica puts each report into the queue.
-const jobs = createJobs({ name: 'pg-boss', backend: postgres({ database: url }) })
+const jobs = createJobs({ name: 'pg-boss', backend: postgres({ database: url, prefix: 'ops.mandate' }) })
 jobs.cron('reports', '* * * * * *', ({ tick }) => boss.send('reports', { date: tick }))
 
 // Any replica sends it.

@@ -67,6 +67,14 @@ it('payload: one instance runs the queue, and the next one when it dies', async 
   await replicas.stop('SIGTERM')
 })
 
+it('payload: an instance that only renders pages does not keep the others from running the queue', async () => {
+  const server = join(fixtures, 'payload-server.mjs')
+  const pages = startReplicas(server, 1, { ONLY_PAGES: 'true' })
+  await pages.printed(/renders pages/)
+  const api = await startReplicas(server, 1, { TMPDIR: pages.place }).printed(/runs the queue/)
+  expect(api.output).toContain('DATABASE_URL is not set')
+})
+
 it('development: one process leads without a server', async () => {
   const replicas = startReplicas('development/main.js', 1, { NODE_ENV: undefined })
   await replicas.printed(/leads/)

@@ -20,6 +20,8 @@ export interface Replica {
 
 export interface Replicas {
   readonly all: readonly Replica[]
+  /** Their `TMPDIR`, with which further replicas join their election. */
+  readonly place: string
   /** The lines of all replicas, without the process ids. */
   lines(): readonly string[]
   /** Resolves with the replica that printed a line that matches, other than `not`. */
@@ -52,7 +54,7 @@ export function startReplicas(path: string, count: number, env: NodeJS.ProcessEn
     ).toEqual([])
   }
   const lines = () => all.flatMap((each) => each.lines().map((line) => line.replace(`${each.pid} `, '')))
-  return { all, lines, printed, stop }
+  return { all, place, lines, printed, stop }
 }
 
 function startReplica(path: string, env: NodeJS.ProcessEnv): Replica {
