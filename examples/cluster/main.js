@@ -1,16 +1,23 @@
 // PM2 does this with `pm2 start worker.js -i 3`.
 import cluster from 'node:cluster'
+import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 
 cluster.setupPrimary({ exec: fileURLToPath(new URL('worker.js', import.meta.url)) })
 for (let count = 0; count < 3; count++) cluster.fork()
 
-const replace = () => cluster.fork()
-cluster.on('exit', replace)
+let isStopping = false
+cluster.on('exit', async () => {
+  if (isStopping) return
+  // Without a pause, a worker that cannot start would be forked in a tight loop.
+  await sleep(2000)
+  if (!isStopping) cluster.fork()
+})
+
 // The workers resign only if this process outlives them.
 for (const signal of ['SIGINT', 'SIGTERM']) {
   process.once(signal, () => {
-    cluster.off('exit', replace)
+    isStopping = true
     // A terminal sends SIGINT to the workers itself.
     if (signal === 'SIGINT' && process.stdin.isTTY) return
     for (const worker of Object.values(cluster.workers)) worker.process.kill(signal)

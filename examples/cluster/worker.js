@@ -1,10 +1,9 @@
-import { once } from 'node:events'
 import { createElection, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
-const lead = async ({ signal }) => {
+const lead = async (leadership) => {
   console.log(`worker ${process.pid} leads`)
-  await once(signal, 'abort')
+  await leadership.lost
 }
 
 // systemd signals all processes, and the primary passes its signal on. The second one must not end this worker.

@@ -19,6 +19,6 @@ const server = app.listen(process.env.PORT ?? 0, '127.0.0.1')
 await once(server, 'listening')
 console.log(`http://127.0.0.1:${server.address().port}`)
 
-await election.lead(({ signal }) => once(signal, 'abort'), { signal: shutdownSignal() })
+await election.lead((leadership) => leadership.lost, { signal: shutdownSignal() })
 await election.close()
 server.close()

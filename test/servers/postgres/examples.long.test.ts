@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs'
+import { fileURLToPath } from 'node:url'
 import { expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { startReplicas } from '../../examples/replicas.ts'
@@ -31,6 +32,39 @@ it('pg-boss: each report is put into the queue once', async () => {
     await Promise.all([first.stop(), second.stop()])
     const reports = [...first.lines(), ...second.lines()]
     expect(reports).toEqual([...new Set(reports)])
+  } finally {
+    await server.close()
+  }
+})
+
+it('backend.js: no table is created in the schema public', async () => {
+  const server = await PostgresServer.start()
+  try {
+    const replicas = startReplicas('services/main.js', 1, { DATABASE_URL: server.url })
+    expect((await replicas.printed(/starts to poll/)).output).not.toContain('DATABASE_URL is not set')
+    await replicas.stop()
+    const { rows } = await server.run(
+      `SELECT DISTINCT schemaname FROM pg_tables WHERE tablename LIKE 'mandate%'`,
+    )
+    expect(rows).toEqual([{ schemaname: 'ops' }])
+  } finally {
+    await server.close()
+  }
+})
+
+it('cluster: workers whose login is refused are replaced only after a pause', async () => {
+  const server = await PostgresServer.start()
+  try {
+    const url = Object.assign(new URL(server.url), { username: 'unknown' })
+    const primary = fileURLToPath(new URL('../../examples/fixtures/cluster-primary.mjs', import.meta.url))
+    const replicas = startReplicas(primary, 1, { DATABASE_URL: url.href })
+    const timesOf = (event: string): number[] =>
+      replicas.lines().flatMap((line) => (line.startsWith(event) ? [Number(line.split(' ')[1])] : []))
+    await expect.poll(() => timesOf('exit').length, { timeout: 60_000 }).toBeGreaterThanOrEqual(6)
+    // The primary ends only if it forks no replacement for these.
+    await replicas.stop()
+    // A busy machine can only lengthen the pause.
+    expect(timesOf('fork')[3]).toBeGreaterThan(timesOf('exit')[0]! + 1000)
   } finally {
     await server.close()
   }
