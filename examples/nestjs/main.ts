@@ -17,6 +17,7 @@ class Mailer implements OnModuleDestroy {
     console.log(`${process.pid} has sent ${subject}`)
   }
 
+  // On Nest 10, this must be `onApplicationShutdown`, or it runs before the job has finished.
   onModuleDestroy() {
     this.isClosed = true
   }
