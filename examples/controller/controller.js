@@ -12,13 +12,17 @@ import {
 const LABEL = 'example.com/checksum=true'
 const ANNOTATION = 'example.com/sha256'
 const RETRY_MS = 2000
-// A leader that cannot renew has 5 s to stop, so a request must end sooner.
-const REQUEST_TIMEOUT_MS = 4000
+const RETRY_MAX_MS = 60_000
+// A leader that cannot renew has 5 s to stop, so the requests of one reconcile must end sooner.
+const WRITE_TIMEOUT_MS = 4000
+// A list of many objects takes longer, but stopping does not wait for it.
+const LIST_TIMEOUT_MS = 60_000
 
 const namespace = process.env.POD_NAMESPACE ?? 'default'
 const kubeconfig = new KubeConfig()
 kubeconfig.loadFromDefault()
-const api = apiWithTimeout()
+const api = apiWithTimeout(WRITE_TIMEOUT_MS)
+const listApi = apiWithTimeout(LIST_TIMEOUT_MS)
 
 /** Reconciles until the leadership ends. Each call has its own cache and queue, so it begins with a full list. */
 export async function runController(leadership) {
@@ -29,6 +33,7 @@ export async function runController(leadership) {
     queue.add(name)
     events.emit('queued')
   }
+  const retries = new Retries(enqueue)
 
   console.log(`started with token ${leadership.token}`)
   const informer = startInformer(enqueue, signal)
@@ -41,13 +46,17 @@ export async function runController(leadership) {
         continue
       }
       queue.delete(name)
-      // The write does not get the signal, so that it has its answer before the next leader starts.
-      await reconcile(informer.get(name, namespace)).catch((error) => {
-        console.log(`will retry ${name}: ${summary(error)}`)
-        setTimeout(enqueue, RETRY_MS, name)
-      })
+      try {
+        // The write does not get the signal, so that it has its answer before the next leader starts.
+        await reconcile(informer.get(name, namespace))
+        retries.forget(name)
+      } catch (error) {
+        const delayMs = retries.schedule(name)
+        console.log(`will retry ${name} in ${delayMs / 1000} s: ${summary(error)}`)
+      }
     }
   } finally {
+    retries.clear()
     await informer.stop()
     console.log('stopped')
   }
@@ -66,8 +75,36 @@ async function reconcile(configMap) {
   console.log(`reconciled ${metadata.name}`)
 }
 
+/** Keeps one timer for each failing object, because otherwise each edit of it would add another series of retries. */
+class Retries {
+  #planned = new Map()
+  #retry
+
+  constructor(retry) {
+    this.#retry = retry
+  }
+
+  /** Replaces the object's planned retry with one after twice the delay, and returns that delay. */
+  schedule(name) {
+    const last = this.#planned.get(name)
+    clearTimeout(last?.timer)
+    const delayMs = last === undefined ? RETRY_MS : Math.min(2 * last.delayMs, RETRY_MAX_MS)
+    this.#planned.set(name, { delayMs, timer: setTimeout(this.#retry, delayMs, name) })
+    return delayMs
+  }
+
+  forget(name) {
+    clearTimeout(this.#planned.get(name)?.timer)
+    this.#planned.delete(name)
+  }
+
+  clear() {
+    for (const name of this.#planned.keys()) this.forget(name)
+  }
+}
+
 function startInformer(onChange, signal) {
-  const list = () => api.listNamespacedConfigMap({ namespace, labelSelector: LABEL })
+  const list = () => listApi.listNamespacedConfigMap({ namespace, labelSelector: LABEL })
   const informer = makeInformer(kubeconfig, `/api/v1/namespaces/${namespace}/configmaps`, list, LABEL)
   const start = async () => {
     if (!signal.aborted) await informer.start()
@@ -86,10 +123,10 @@ function startInformer(onChange, signal) {
 }
 
 /** Like kubeconfig.makeApiClient(), whose requests have no time limit. */
-function apiWithTimeout() {
+function apiWithTimeout(timeoutMs) {
   const timeout = {
     pre: async (request) => {
-      request.setSignal(AbortSignal.timeout(REQUEST_TIMEOUT_MS))
+      request.setSignal(AbortSignal.timeout(timeoutMs))
       return request
     },
     post: async (response) => response,
@@ -99,7 +136,14 @@ function apiWithTimeout() {
   return new CoreV1Api(createConfiguration({ baseServer, authMethods, promiseMiddleware: [timeout] }))
 }
 
-/** The client's messages continue with the body and all headers of the answer. */
-function summary(error) {
-  return error.message.split('\n')[0]
+/** The status and the server's reason. The client's own message continues with the whole body and all headers. */
+function summary({ message, body }) {
+  const [status] = message.split('\n')
+  try {
+    const { message: reason } = typeof body === 'string' ? JSON.parse(body) : body
+    return `${status}: ${reason}`
+  } catch {
+    // There was no answer, or it came from a proxy and is not JSON.
+    return status
+  }
 }

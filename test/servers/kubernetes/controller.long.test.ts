@@ -29,11 +29,13 @@ beforeAll(async () => {
 afterAll(() => server.close())
 
 /** Stands between one replica and the API server. It ends TLS, so that its faults can choose a request. */
-async function startProxy() {
+async function startProxy(listDelayMs: number) {
   const state = {
     refusesLeases: false,
     /** While this is a list, writes of ConfigMaps wait in it. */
     heldWrites: undefined as (() => void)[] | undefined,
+    /** While this is set, writes of ConfigMaps are refused with it as the reason. */
+    refusal: undefined as string | undefined,
     watches: new Set<ServerResponse>(),
     lists: 0,
     forbidden: [] as string[],
@@ -58,9 +60,16 @@ async function startProxy() {
     if (state.refusesLeases && url.includes('/leases')) return void response.destroy()
     if (!url.startsWith(CONFIG_MAPS)) return forward()
     if (method === 'PUT' && state.heldWrites !== undefined) return void state.heldWrites.push(forward)
+    if (method === 'PUT' && state.refusal !== undefined) {
+      const status = { kind: 'Status', code: 403, message: state.refusal }
+      return void response.writeHead(403, { 'content-type': 'application/json' }).end(JSON.stringify(status))
+    }
     if (url.includes('watch=true'))
       state.watches.add(response.on('close', () => state.watches.delete(response)))
-    else if (method === 'GET') state.lists++
+    else if (method === 'GET') {
+      state.lists++
+      return void setTimeout(forward, listDelayMs)
+    }
     return forward()
   })
   await once(proxy.listen(0, '127.0.0.1'), 'listening')
@@ -68,9 +77,9 @@ async function startProxy() {
   return Object.assign(state, { url: `https://127.0.0.1:${(proxy.address() as AddressInfo).port}` })
 }
 
-async function startPod(name: string) {
+async function startPod(name: string, { listDelayMs = 0 } = {}) {
   await created(server, PODS, { metadata: { name }, spec: { containers: [{ name: 'main', image: 'none' }] } })
-  const proxy = await startProxy()
+  const proxy = await startProxy(listDelayMs)
   const replicas = startReplicas('controller/main.js', 1, {
     KUBECONFIG: await accountKubeconfig(server, 'default', 'checksums-election', proxy.url),
     MANDATE_BACKEND: backendIn(objects),
@@ -114,6 +123,45 @@ it('manifests.yaml is what the command in its README prints', async () => {
   onTestFinished(() => stage.close())
   const args = /^mandate (manifests .*)$/m.exec(read('README.md'))?.[1]?.split(' ') ?? []
   expect((await stage.finish(args)).stdout).toBe(read('manifests.yaml'))
+})
+
+it('waits for a slow list, and keeps one growing retry for an object whose writes are refused', async () => {
+  const pod = await startPod('slow', { listDelayMs: 5000 })
+  const retries = () => pod.replica.lines().filter((line) => line.startsWith('will retry refused'))
+  const edit = async (tea: string): Promise<void> => {
+    const { length } = retries()
+    await server.call('PUT', `${CONFIG_MAPS}/refused`, configMap('refused', tea))
+    await expect.poll(() => retries().length, POLL).toBeGreaterThan(length)
+  }
+  pod.proxy.refusal = 'the webhook denied the request'
+  await createConfigMap('refused')
+  await pod.printed(/^will retry refused in 4 s: HTTP-Code: 403: the webhook denied the request$/)
+  expect(pod.proxy.lists).toBe(1)
+
+  // Each edit is tried at once, and replaces the planned retry.
+  for (const tea of ['4', '5', '6', '7']) await edit(tea)
+  const delays = retries().map((line) => Number(/in (\d+) s/.exec(line)?.[1]))
+  expect(delays.slice(0, 6)).toEqual([2, 4, 8, 16, 32, 60])
+
+  // Another object has its own delay, and outlasts the retry after 4 s that the first edit has replaced.
+  await createConfigMap('later')
+  await pod.printed(/^will retry later/)
+  const attempts = retries().length
+  await pod.printed(/^will retry later in 8 s/)
+  expect(retries()).toHaveLength(attempts)
+
+  // A success resets the delay.
+  pod.proxy.refusal = undefined
+  await server.call('PUT', `${CONFIG_MAPS}/refused`, configMap('refused', '8'))
+  await pod.printed(/^reconciled refused/)
+  const { length } = retries()
+  pod.proxy.refusal = 'denied again'
+  await edit('9')
+  expect(retries()[length]).toBe('will retry refused in 2 s: HTTP-Code: 403: denied again')
+
+  for (const name of ['refused', 'later']) await server.call('DELETE', `${CONFIG_MAPS}/${name}`)
+  pod.replica.process.kill('SIGTERM')
+  expect(await pod.replica.ended, pod.replica.output).toBe(0)
 })
 
 it('only the leader reconciles, through a broken watch, a lost Lease, kill -9 and SIGTERM', async () => {
