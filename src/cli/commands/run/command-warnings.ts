@@ -5,6 +5,15 @@ const LOGIN_WARNING =
   'a login by su or runuser leaves the process group and clears the environment, so the command cannot be killed ' +
   'and may run twice: change the user with setpriv, or with runuser -u USER --'
 
+export const RUNS_AGAIN_HINT =
+  'the next replica that waits runs the command again; for a cron job, add --once-per, and for a worker, --restart always'
+
+/** A program that forks into the background exits with 0 soon after its start, but so does any short job. */
+export const DAEMON_EXITS_WITHIN_MS = 10_000
+export const FOREGROUND_HINT =
+  'the command ended soon after its start. If it is a daemon, make it stay in the foreground: ' +
+  'in the background it is either killed, or escapes and runs alongside the next leader'
+
 export const unkillableWarning = (pid: number): string =>
   `\`run\` has no permission to signal process ${pid}, which could keep running alongside the next leader: ` +
   'start `run` as the same user, or give it the capability KILL'

@@ -18,7 +18,7 @@ import { clientHint, isOnlyPeer, isVoterOfSeveral, pitfallsOf } from '../../conf
 import { watchQuorum } from '../../diagnosis/quorum-watch.ts'
 import { readable } from '../../terminal/error-text.ts'
 import { reportSparingly, storeAnswers } from '../../diagnosis/throttled-report.ts'
-import { commandWarnings, lostQuotes } from './command-warnings.ts'
+import { commandWarnings, lostQuotes, RUNS_AGAIN_HINT } from './command-warnings.ts'
 import { WardenLink } from './warden-link.ts'
 import type { CommandLine } from './warden-protocol.ts'
 import { healthWatch } from './health-watch.ts'
@@ -195,7 +195,7 @@ async function start(
     }
     const ending = await supervisor.run()
     if (ending.whose === 'command' && ending.code === 0 && !inbox.wasStopped && once === null)
-      log.note('the next replica that waits runs the command again; for a cron job, add --once-per')
+      log.note(RUNS_AGAIN_HINT)
     return ending
   } finally {
     quorum.stop()

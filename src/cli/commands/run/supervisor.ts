@@ -16,6 +16,7 @@ import { pauseUnless, tryOnce, untilElected } from './candidacy.ts'
 import { withLeadership } from './command-environment.ts'
 import { CommandRun } from './command-run.ts'
 import type { CommandEnd, HeldLeadership } from './command-run.ts'
+import { DAEMON_EXITS_WITHIN_MS, FOREGROUND_HINT } from './command-warnings.ts'
 import { WardenLink } from './warden-link.ts'
 import { whyNotElected } from './leader-watch.ts'
 import type { OncePer } from './once-per.ts'
@@ -75,6 +76,7 @@ export class Supervisor {
   #wardensLost = 0
   #commandRun: CommandRun | undefined
   #starts = 0
+  #hasHintedAtDaemon = false
   /**
    * How long the last resignation took, unless a campaign followed it. It is deducted from the time limit for closing.
    */
@@ -247,6 +249,8 @@ export class Supervisor {
       const startedAtMs = performance.now()
       this.#failures.started()
       const end = await this.#runCommand(leadership)
+      const ranMs = performance.now() - startedAtMs
+      this.#hintAtDaemon(end, ranMs)
       const restarts =
         end.is === 'ended' &&
         end.byItself &&
@@ -258,7 +262,7 @@ export class Supervisor {
       }
       if (end.exitCode === 0) this.#failures.succeeded()
       else this.#failures.failed(end.why)
-      const pauseMs = pause.after(performance.now() - startedAtMs)
+      const pauseMs = pause.after(ranMs)
       this.#deps.log.note(`starting the command again in ${formatDuration(pauseMs)}`)
       if (pause.hasJustPeaked && end.exitCode !== 0)
         this.#deps.log.warn('restart', `${end.why}, ${KEEPS_FAILING}`)
@@ -268,6 +272,13 @@ export class Supervisor {
       if (this.#stop.signal.aborted) return { is: 'stopped' }
       if (leadership.signal.aborted) return this.#lost(leadership, await leadership.lost)
     }
+  }
+
+  #hintAtDaemon(end: CommandEnd, ranMs: number): void {
+    if (this.#hasHintedAtDaemon || this.#deps.once !== null || ranMs >= DAEMON_EXITS_WITHIN_MS) return
+    if (end.is !== 'ended' || !end.byItself || end.exitCode !== 0) return
+    this.#hasHintedAtDaemon = true
+    this.#deps.log.note(FOREGROUND_HINT)
   }
 
   #mustGiveUp(leadership: HeldLeadership): CommandEnd | undefined {
