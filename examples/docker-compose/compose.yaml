@@ -9,6 +9,7 @@ services:
     environment:
       DATABASE_URL: postgres://postgres:example@database/postgres
     deploy: { replicas: 3 }
+    restart: unless-stopped
     depends_on:
       database: { condition: service_healthy }
     # Passes signals on. Without it, the first process of a container ignores those that it does not handle.
@@ -17,6 +18,7 @@ services:
     stop_grace_period: 15s
   database:
     image: postgres:17
+    restart: unless-stopped
     environment:
       POSTGRES_PASSWORD: example
     healthcheck:

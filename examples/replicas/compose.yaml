@@ -8,6 +8,8 @@ services:
     environment:
       MANDATE_BACKEND: raft://?discover=dns:billing:7401&expect=3&secret-file=/run/secrets/peers
     secrets: [peers]
+    # `mandate run` exits when the program does.
+    restart: unless-stopped
     # For the program to stop, and for another replica to take over the vote.
     stop_grace_period: 30s
 secrets:
