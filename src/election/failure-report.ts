@@ -2,6 +2,7 @@
  * How a replica tells other processes that its leader work keeps failing. It campaigns in the side election
  * `NAME.failure-report` with the error in its metadata, so the report disappears with the replica and needs no cleanup.
  * If several replicas fail, one reports and the others wait behind it. The metadata is a stored format.
+ * Like any election, it shows in `listElections()`, and uses up a token on `memory()`.
  */
 import type { Backend, Guarantee, Metadata } from '../contract/backend.ts'
 import { failureElectionName } from '../contract/failure-names.ts'

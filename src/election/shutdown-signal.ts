@@ -6,7 +6,7 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
 /**
  * An `AbortSignal` that aborts on the first SIGINT or SIGTERM. A second one ends the process. Call it once, and only if no
- * framework in the process handles these signals. Does not keep the process alive.
+ * framework in the process handles these signals. Does not keep the process alive, and never aborts in a worker thread.
  */
 export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
