@@ -21,13 +21,14 @@ async function migrate(leadership) {
     await guard.check(client, fenceOf(leadership))
     await client.query('CREATE TABLE IF NOT EXISTS migrations (number int PRIMARY KEY)')
     const { rows } = await client.query('SELECT number FROM migrations')
-    const pending = [...migrations.keys()].filter((number) => !rows.some((row) => row.number === number))
-    for (const number of pending) {
-      await client.query(migrations[number])
+    const isDone = new Set(rows.map(({ number }) => number))
+    for (const [number, statement] of migrations.entries()) {
+      if (isDone.has(number)) continue
+      await client.query(statement)
       await client.query('INSERT INTO migrations VALUES ($1)', [number])
+      console.log(`${process.pid} made migration ${number}`)
     }
     await client.query('COMMIT')
-    for (const number of pending) console.log(`${process.pid} made migration ${number}`)
   } finally {
     // Closing the connection rolls back whatever was not committed.
     client.release(true)

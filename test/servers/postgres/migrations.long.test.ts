@@ -9,8 +9,9 @@ import { PostgresServer } from '../postgres.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
 const LEASE = 'leaseMs: 3000'
-/** It waits for a lock of the test before it ends. */
-const MIGRATION = 'UPDATE prices SET amount = amount * 100; SELECT pg_advisory_xact_lock(1)'
+const PRICES = 'CREATE TABLE prices AS SELECT 5 AS amount'
+/** This migration waits for a lock of the test before it ends. */
+const CENTS = 'UPDATE prices SET amount = amount * 100; SELECT pg_advisory_xact_lock(1)'
 
 const recipe = (page: string, heading: string) =>
   transformSync('recipe.ts', documentedCode(page, heading)).code
@@ -23,31 +24,36 @@ const replicaWith = (migrator: string, setUp: string) => `${recipe('guides/repla
   await migrateInTurn(postgres({ database: url, prefix: 'ops.mandate', ${LEASE} }), migrator)
   process.exit(0)`
 
-const programs = {
-  Drizzle: {
+/** The files of each program, given the statements of its migrations. */
+const programs: Record<string, (migrations: readonly string[]) => Record<string, string>> = {
+  Drizzle: (migrations) => ({
     'main.js': replicaWith(
       recipe('guides/replacing', '### Drizzle and TypeORM'),
       `import pg from 'pg'
       process.chdir(import.meta.dirname)
       const migrator = withDrizzle(new pg.Pool({ connectionString: url }))`,
     ),
-    'drizzle/meta/_journal.json': JSON.stringify({ entries: [{ idx: 0, when: 1, tag: 'cents' }] }),
-    'drizzle/cents.sql': MIGRATION,
-  },
-  TypeORM: {
+    'drizzle/meta/_journal.json': JSON.stringify({
+      entries: migrations.map((_, idx) => ({ idx, when: idx + 1, tag: `${idx}` })),
+    }),
+    ...Object.fromEntries(migrations.map((statement, idx) => [`drizzle/${idx}.sql`, statement])),
+  }),
+  TypeORM: (migrations) => ({
     'main.js': replicaWith(
       recipe('../examples/migrations/README', '## TypeORM'),
       `import { DataSource } from 'typeorm'
-      class Cents1700000000000 { up = (runner) => runner.query('${MIGRATION}') }
-      const dataSource = new DataSource({ type: 'postgres', url, migrations: [Cents1700000000000] })
-      const migrator = withTypeOrm(await dataSource.initialize())`,
+      const migrations = ${JSON.stringify(migrations)}.map((statement, index) => class {
+        name = 'Step' + (1700000000000 + index)
+        up = (runner) => runner.query(statement)
+      })
+      const migrator = withTypeOrm(await new DataSource({ type: 'postgres', url, migrations }).initialize())`,
     ),
-  },
-  'the example': {
+  }),
+  'the example': (migrations) => ({
     'main.js': readFileSync(join(root, 'examples/migrations/main.js'), 'utf8')
-      .replace(/const migrations = \[[^\]]*\]/, `const migrations = ['${MIGRATION}']`)
+      .replace(/const migrations = \[[^\]]*\]/, `const migrations = ${JSON.stringify(migrations)}`)
       .replace('database: pool', `database: pool, ${LEASE}`),
-  },
+  }),
 }
 
 let server: PostgresServer
@@ -71,26 +77,27 @@ function writeProgram(files: Record<string, string>): string {
 
 const finds = async (rows: string) => (await server.run(`SELECT FROM ${rows}`)).rowCount !== 0
 
-describe.each(Object.entries(programs))('with %s', (_name, files) => {
+describe.each(Object.entries(programs))('with %s', (_name, filesOf) => {
   it.each(['waits', 'has started'])(
     'a migration is applied once if its replica is paused until the next one %s',
     async (until) => {
-      await server.run(`DROP SCHEMA IF EXISTS public, drizzle, ops CASCADE; CREATE SCHEMA public;
-        CREATE TABLE prices AS SELECT 5 AS amount`)
-      const program = writeProgram(files)
-      const start = () => startReplicas(program, 1, { DATABASE_URL: server.url }).all[0]!
+      await server.run('DROP SCHEMA IF EXISTS public, drizzle, ops CASCADE; CREATE SCHEMA public')
+      const start = (...migrations: string[]) =>
+        startReplicas(writeProgram(filesOf(migrations)), 1, { DATABASE_URL: server.url }).all[0]!
+      const earlierRelease = start(PRICES)
+      expect(await earlierRelease.ended, earlierRelease.output).toBe(0)
       const gate = await server.client()
       onTestFinished(() => gate.end())
       await gate.query('SELECT pg_advisory_lock(1)')
 
-      const first = start()
+      const first = start(PRICES, CENTS)
       const isMigrating = () =>
         finds("pg_stat_activity WHERE wait_event = 'advisory' AND query LIKE 'UPDATE prices%'")
       await expect.poll(isMigrating, { timeout: 60_000 }).toBe(true)
       first.process.kill('SIGSTOP')
       await gate.query('SELECT pg_advisory_unlock(1)')
 
-      const next = start()
+      const next = start(PRICES, CENTS)
       // It has removed the expired session but cannot be elected yet, or, without fencing, its UPDATE is blocked.
       const waits = async () =>
         (await finds(
