@@ -98,7 +98,7 @@ describe('a replica on which all keys fail', () => {
     isBroken = false
     await world.cluster.advance(200_000)
     expect(world.loads()).toEqual([6, 6])
-    expect(await seatOf(broken)).toEqual({ isRunning: true, failingKeys: 0, examples: [], aside: null })
+    expect(await seatOf(broken)).toEqual({ isRunning: true, chronicKeys: 0, examples: [], aside: null })
   })
 
   it('comes back at once if no other replica is left', async () => {
@@ -151,7 +151,7 @@ describe('no key moves', () => {
     add(() => false)
     await world.cluster.advance(60_000)
     expect(movedKeys()).toEqual([])
-    expect(await seatOf(partly)).toMatchObject({ isRunning: false, failingKeys: 5, aside: null })
+    expect(await seatOf(partly)).toMatchObject({ isRunning: false, chronicKeys: 5, aside: null })
   })
 
   it('if the only slot of a replica fails', async () => {
@@ -167,20 +167,20 @@ describe('the report on a seat', () => {
     const failing = new Set(['tenant-3', 'tenant-4'])
     const replica = add((key) => failing.has(key))
     await world.cluster.advance(7000)
-    expect(await seatOf(replica)).toMatchObject({ isRunning: true, failingKeys: 2 })
+    expect(await seatOf(replica)).toMatchObject({ isRunning: true, chronicKeys: 2 })
     world.setKeys(tenants(4))
     await world.cluster.advance(2000)
     expect((await seatOf(replica)).examples).toEqual([{ key: 'tenant-3', error: refused.message }])
     failing.clear()
     await world.cluster.advance(80_000)
-    expect(await seatOf(replica)).toMatchObject({ failingKeys: 0, examples: [] })
+    expect(await seatOf(replica)).toMatchObject({ chronicKeys: 0, examples: [] })
   })
 
   it('leaves out a key that fails once', async () => {
     const failing = new Set(['tenant-3'])
     const replica = add((key) => failing.delete(key))
     await world.cluster.advance(5000)
-    expect(await seatOf(replica)).toMatchObject({ failingKeys: 0 })
+    expect(await seatOf(replica)).toMatchObject({ chronicKeys: 0 })
   })
 })
 

@@ -4,7 +4,7 @@ import { EXAMPLES_MAX } from './seat-report.ts'
 import type { KeyFailure } from './seat-report.ts'
 import { slotOf } from './slots.ts'
 
-/** A key counts as failing after this many failures in a row. Fewer are normal while a connection is being reopened. */
+/** A key is chronic after this many failures in a row. Fewer are normal while a connection is being reopened. */
 const FAILURES_MIN = 3
 /** Work that has run for this long has recovered, so its next failure counts as the first. */
 export const RECOVERED_MS = 60_000
@@ -22,7 +22,7 @@ export interface FailureSummary {
   readonly heldKeys: number
   readonly isRunning: boolean
   /** How many keys keep failing. */
-  readonly failingKeys: number
+  readonly chronicKeys: number
   readonly examples: readonly KeyFailure[]
   /** Whether its keys lie in more than one slot. */
   readonly spansSlots: boolean
@@ -71,17 +71,17 @@ export class KeyFailures {
     const nowMs = this.#clock.monotonicMs()
     for (const [key, { recoveredAtMs }] of this.#streaks)
       if (recoveredAtMs <= nowMs) this.#streaks.delete(key)
-    const failing = [...this.#streaks].filter(([, { failures }]) => failures >= FAILURES_MIN)
+    const chronic = [...this.#streaks].filter(([, { failures }]) => failures >= FAILURES_MIN)
     const heldKeys = this.#held.size
-    const isBroken = failing.length === heldKeys && heldKeys > 0
+    const isBroken = chronic.length === heldKeys && heldKeys > 0
     return {
       heldKeys,
       isRunning: heldKeys > 0 && 2 * this.#streaks.size <= heldKeys,
-      failingKeys: failing.length,
-      examples: failing.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error })),
+      chronicKeys: chronic.length,
+      examples: chronic.slice(0, EXAMPLES_MAX).map(([key, { error }]) => ({ key, error })),
       spansSlots: spansSlots(this.#held),
       allFailedSinceMs: isBroken
-        ? failing.reduce((oldestMs, [, { failedAtMs }]) => Math.min(oldestMs, failedAtMs), nowMs)
+        ? chronic.reduce((oldestMs, [, { failedAtMs }]) => Math.min(oldestMs, failedAtMs), nowMs)
         : undefined,
     }
   }

@@ -19,7 +19,7 @@ export interface SeatReport {
   /** Whether at least half of its keys run without failures. */
   readonly isRunning: boolean
   /** How many of its keys keep failing. */
-  readonly failingKeys: number
+  readonly chronicKeys: number
   /** Some of those keys, or of the keys that made it step aside. */
   readonly examples: readonly KeyFailure[]
   /**
@@ -29,7 +29,7 @@ export interface SeatReport {
   readonly aside: 'away' | 'retrying' | null
 }
 
-export function encodeSeat({ isRunning, failingKeys, examples, aside }: SeatReport): Metadata {
+export function encodeSeat({ isRunning, chronicKeys, examples, aside }: SeatReport): Metadata {
   const texts = examples.slice(0, EXAMPLES_MAX).flatMap(({ key, error }, at): [string, string][] => [
     [`key${at}`, shortened(key, KEY_LENGTH_MAX)],
     [`error${at}`, errorInMetadata(error, ERROR_LENGTH_MAX)],
@@ -37,7 +37,7 @@ export function encodeSeat({ isRunning, failingKeys, examples, aside }: SeatRepo
   return {
     ...MEMBER,
     ...(isRunning && { running: 'true' }),
-    ...(failingKeys > 0 && { failing: String(failingKeys) }),
+    ...(chronicKeys > 0 && { failing: String(chronicKeys) }),
     ...(aside !== null && { aside }),
     ...Object.fromEntries(texts),
   }
@@ -51,7 +51,7 @@ export function decodeSeat(metadata: Metadata): SeatReport {
   }))
   return {
     isRunning: running === 'true',
-    failingKeys: /^\d{1,9}$/.test(failing) ? Number(failing) : 0,
+    chronicKeys: /^\d{1,9}$/.test(failing) ? Number(failing) : 0,
     examples: examples.filter(({ key }) => key !== ''),
     aside: aside === 'away' || aside === 'retrying' ? aside : null,
   }

@@ -61,13 +61,13 @@ export class SelfCheck {
     if (this.isAway) this.#returnIfNeeded(seat)
     else if (this.#isAtFault(summary)) this.#stepAside(summary)
     else this.#forgiveIfRecovered(summary)
-    const { isRunning, failingKeys, examples } = summary
-    if (this.#absence === undefined) return { isRunning, failingKeys, examples, aside: null }
+    const { isRunning, chronicKeys, examples } = summary
+    if (this.#absence === undefined) return { isRunning, chronicKeys, examples, aside: null }
     // A replica under suspicion must not count as evidence that another replica's keys could run elsewhere.
     return {
       isRunning: false,
-      failingKeys,
-      examples: failingKeys > 0 ? examples : this.#absence.examples,
+      chronicKeys,
+      examples: chronicKeys > 0 ? examples : this.#absence.examples,
       aside: this.isAway ? 'away' : 'retrying',
     }
   }
@@ -87,12 +87,12 @@ export class SelfCheck {
     return hasFailedAgain && nowMs - this.#suspectSinceMs >= SUSPICION_MS
   }
 
-  #stepAside({ failingKeys, examples }: FailureSummary): void {
+  #stepAside({ chronicKeys, examples }: FailureSummary): void {
     const count = (this.#absence?.count ?? 0) + 1
     const awayMs = exponentialMs(count, AWAY_FIRST_MS, AWAY_MAX_MS)
     this.#absence = { count, examples, untilMs: this.#context.env.clock.monotonicMs() + awayMs }
     this.#suspectSinceMs = undefined
-    const keys = failingKeys === 1 ? 'its only key keeps' : `all its ${failingKeys} keys keep`
+    const keys = chronicKeys === 1 ? 'its only key keeps' : `all its ${chronicKeys} keys keep`
     const why = `${keys} failing while those of other replicas run`
     this.#context.log('warn', `steps aside for ${roughDuration(awayMs)}, because ${why}`)
   }

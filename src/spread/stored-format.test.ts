@@ -36,7 +36,7 @@ describe('the stored format of a spread', () => {
 
   it("writes a replica's report beside its role, and reads a 0.3.0 seat as having no report", () => {
     const examples = [{ key: 'acme', error: 'revoked' }]
-    const report = { isRunning: true, failingKeys: 7, examples, aside: 'away' } as const
+    const report = { isRunning: true, chronicKeys: 7, examples, aside: 'away' } as const
     const metadata = {
       role: 'member',
       running: 'true',
@@ -47,13 +47,13 @@ describe('the stored format of a spread', () => {
     }
     expect(encodeSeat(report)).toEqual(metadata)
     expect(decodeSeat(metadata)).toEqual(report)
-    expect(decodeSeat(MEMBER)).toEqual({ isRunning: false, failingKeys: 0, examples: [], aside: null })
+    expect(decodeSeat(MEMBER)).toEqual({ isRunning: false, chronicKeys: 0, examples: [], aside: null })
   })
 
   it.each(['語', '\0', 'x🦊'])('fits a report with long texts of %j into the metadata', (text) => {
     const examples = Array.from({ length: 9 }, () => ({ key: text.repeat(1024), error: text.repeat(9999) }))
     const json = JSON.stringify(
-      encodeSeat({ isRunning: true, failingKeys: KEYS_MAX, examples, aside: 'retrying' }),
+      encodeSeat({ isRunning: true, chronicKeys: KEYS_MAX, examples, aside: 'retrying' }),
     )
     expect(Buffer.byteLength(json)).toBeLessThan(4096)
     expect(json).not.toContain('\\u')

@@ -131,9 +131,9 @@ function spreadReport(name: string, leaderOf: (part: SpreadPart) => KnownLeader)
   const keysOf = (id: string | undefined): number | null =>
     weights?.reduce((sum, weight, slot) => sum + (owners[slot] === id ? weight : 0), 0) ?? null
   const replicas = [...ids].toSorted().map((id) => {
-    const { failingKeys, examples, aside } = decodeSeat(members.get(id) ?? {})
+    const { chronicKeys, examples, aside } = decodeSeat(members.get(id) ?? {})
     const slots = owners.filter((owner) => owner === id).length
-    return { id, keys: keysOf(id), slots, failingKeys, examples, steppedAside: aside !== null }
+    return { id, keys: keysOf(id), slots, failingKeys: chronicKeys, examples, steppedAside: aside !== null }
   })
   const facts = {
     name,
