@@ -1,3 +1,11 @@
+/**
+ * Keeps a candidate in its election for as long as `lead()` or `start()` runs.
+ *
+ * A leadership can end at any time, and the work can fail, so one campaign is not enough. The loop here campaigns, runs
+ * the work under the leadership that it has won (`run-work.ts`), and decides from how that run ended whether to campaign
+ * again and how soon. It does not keep two leaders apart, since each run has released its leadership before the loop
+ * goes on. Its job is that the work keeps running somewhere, without a broken replica spinning or flooding the log.
+ */
 import type { Guarantee } from '../contract/backend.ts'
 import { campaign, reportRetried } from './campaign.ts'
 import type { CampaignContext } from './campaign.ts'
@@ -97,7 +105,18 @@ export function checkLeadOptions(work: unknown, options: LeadOptions): void {
   })
 }
 
-/** Campaigns and runs the work, repeatedly, until the work returns or `plan.stop` aborts. */
+/**
+ * Campaigns and runs the work, repeatedly, until the work returns or `plan.stop` aborts.
+ *
+ * After a loss, the candidate campaigns again at once, because the work has done nothing wrong and the election may have
+ * no other candidate. After an error or a resignation it could win again just as quickly, and repeat what it has just
+ * done. So it pauses first, which gives the other replicas their turn.
+ *
+ * Failures are counted twice. A consumer never succeeds, so errors that lie days apart would add up until each restart
+ * took half a minute. The pause therefore grows with `recentFailures`, which starts afresh after a stable run or a
+ * routine return. But a long task that always fails near its end would then never reach the limit in its `onError`. So
+ * `attempt` is `failures`, which goes on counting unless the work is endless.
+ */
 export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<T>): Promise<T | undefined> {
   const { env } = context.settings
   let failures = 0
@@ -142,6 +161,8 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         failures = 0
         await backOff(1)
         break
+      // A pause of the process is not the work's fault. But work that blocks past its lease and then ends without noticing
+      // may do so on every attempt, and would be repeated for ever. That is `overran`, which `onError` can stop.
       case 'stalled':
         failures = 0
         reportUnlessRepeated(result.error, false)
@@ -164,7 +185,10 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
   return undefined
 }
 
-/** Resolves with undefined if there is no `onError`, or if `stop` aborts first. */
+/**
+ * Asks `onError`, and resolves with undefined if there is none. The callback may be asynchronous and hang, which would
+ * hold up a shutdown, so the wait also ends with undefined when `stop` aborts.
+ */
 async function verdictOn<T>(
   error: unknown,
   attempt: number,
@@ -197,7 +221,7 @@ async function campaignOrReport(
   }
 }
 
-/** The methods that give away a timer, a cron job, a promise, an RxJS Subscription or a BullMQ Worker. */
+/** The methods by which we recognise a timer, a cron job, a promise, an RxJS Subscription or a BullMQ Worker. */
 const TASK_SHAPES = [['unref'], ['stop'], ['cancel'], ['then'], ['unsubscribe'], ['run', 'pause']]
 
 /** Work that returns a task has left it running, so the task would end up running on every replica that has led. */

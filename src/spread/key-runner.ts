@@ -1,3 +1,11 @@
+/**
+ * Runs the user's work for the keys that this replica leads, and retries each key by itself.
+ *
+ * The store elects a leader for a slot, which several keys share. An ordinary election answers failing work by releasing
+ * the leadership, but here one bad key would then interrupt all its neighbours, and fail again on the next replica. So
+ * each run of a key gets a leadership of its own (`key-leadership.ts`), which can end while that of the slot goes on,
+ * and a key that fails is retried on the same replica. Whether the whole replica is broken is for `self-check.ts` to say.
+ */
 import { isRoutineReturn, WorkReturned } from '../election/endless.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { isAbort } from '../election/run-work.ts'
@@ -25,7 +33,6 @@ export interface WorkOptions {
 
 type Outcome = { readonly error: unknown } | 'ended'
 
-/** Runs the user's work for the keys that this replica leads, and retries each key by itself. */
 export class KeyRunner {
   readonly leaderships = new Map<string, KeyLeadership>()
   /** The keys that wait for their next attempt. */
@@ -44,7 +51,11 @@ export class KeyRunner {
     this.#changed = changed
   }
 
-  /** Leads `key` until it is told to stop. @throws the error of the work, if `onError` returned `stop` */
+  /**
+   * Leads `key` until it is told to stop, and resolves when its work has ended or `drainMs` has passed. The release of
+   * the slot waits for that, so the key does not start on another replica while it is still stopping here.
+   * @throws the error of the work, if `onError` returned `stop`
+   */
   async run(key: string, slot: Leadership, stop: Stop): Promise<void> {
     try {
       await this.#runWithRetries(key, slot, stop)
@@ -80,6 +91,14 @@ export class KeyRunner {
     }
   }
 
+  /**
+   * Runs the work under one leadership of its key, and resolves only when that leadership has ended. Work that returns
+   * may have left a timer or a connection running until its signal aborts, so it keeps the leadership. Work that throws
+   * may have left the same behind, and the next attempt would run beside it, so its leadership is ended first.
+   *
+   * An error counts as a failure only if the leadership was still valid. Work commonly throws because it was aborted,
+   * and counting that would make every handover look like a failing key.
+   */
   async #runOnce(leadership: HeldKeyLeadership, stop: Stop): Promise<Outcome> {
     this.leaderships.set(leadership.key, leadership)
     this.#changed()
@@ -87,7 +106,6 @@ export class KeyRunner {
     const working = this.#work(leadership)
     const first = await Promise.race([working, leadership.lost])
     const hasFailed = typeof first === 'object' && leadership.isValid()
-    // The abort lets a failed attempt clean up its timers and connections before the next one starts.
     if (hasFailed) leadership.end()
     await leadership.lost
     this.leaderships.delete(leadership.key)
@@ -102,7 +120,8 @@ export class KeyRunner {
       await this.#options.work(leadership.key, leadership)
       return 'ended'
     } catch (error) {
-      // Endless work that watches the program's shutdown signal returns before its key is aborted.
+      // At a shutdown, keys are aborted one slot at a time. Endless work that watches the program's own signal returns
+      // before its turn, and would be reported and started again. So its return is no failure once the replica stops.
       return error instanceof WorkReturned && this.#context.isStopping ? 'ended' : { error }
     }
   }
@@ -120,7 +139,10 @@ export class KeyRunner {
     }
   }
 
-  /** Waits for aborted work to stop, and reports it if it fails or takes too long. */
+  /**
+   * Waits for aborted work to stop. Work that ignores its signal would keep the whole slot from moving, so after `drainMs`
+   * it is reported and left running. An error that it throws later is still reported.
+   */
   async #drain(working: Promise<Outcome>, { key, signal }: KeyLeadership): Promise<void> {
     const { env } = this.#context
     const { drainMs } = this.#options
