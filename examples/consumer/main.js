@@ -13,9 +13,9 @@ async function consume({ isValid, lost }) {
   const socket = new WebSocket(FEED_URL, { handshakeTimeout: 5000 })
   const silence = setTimeout(() => socket.terminate(), 60_000) // A dead connection may never close.
   void lost.then(() => socket.terminate())
-  socket.on('message', (data) => {
+  socket.addEventListener('message', ({ data }) => {
     silence.refresh()
-    if (isValid()) price = data.toString()
+    if (isValid()) price = data
   })
   try {
     await once(socket, 'close')
