@@ -56,7 +56,7 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
       for (const [inner, each] of Object.entries(value)) flat.set(`${name}.${inner}`, each)
     // The value is not quoted in the message, because a health command may contain a password.
     else if (name === 'health' && typeof value === 'string')
-      problems.push('health is a string where a map is expected: write it under health.command')
+      problems.push(`health is a string where a map is expected: write it under ${healthKeyFor(value)}`)
     else if (value !== null) problems.push(`${name} is ${describe(value)} where a map is expected`)
   }
   for (const name of flat.keys()) {
@@ -73,6 +73,9 @@ function flatten(content: Record<string, unknown>, problems: string[]): Readonly
   }
   return flat
 }
+
+const healthKeyFor = (value: string): string =>
+  /^\s*https?:\/\//i.test(value) ? 'health.url' : 'health.command'
 
 /** `written` is the value as spelled in the file, which keeps an id that looks like a number unchanged. */
 function parseSetting(key: SettingKey, value: unknown, written: string | undefined) {

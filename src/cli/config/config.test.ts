@@ -262,6 +262,15 @@ test.each([
   expect(await messageOf(resolve({ config: file(name, text) }))).toContain(problem)
 })
 
+test.each([
+  ['http://127.0.0.1:8080/healthz', 'health.url'],
+  ['https://localhost/healthz', 'health.url'],
+  ['curl -f http://127.0.0.1:8080/healthz', 'health.command'],
+])('the hint for `health: %s` names %s', async (value, key) => {
+  const config = file('health.yaml', `health: ${value}`)
+  expect(await messageOf(resolve({ config }))).toContain(`write it under ${key}`)
+})
+
 test('a comment in JSON is refused as JSON, and not with advice for YAML', async () => {
   const config = file('comment.json', '{ "id": "a", // of this replica\n"lease": "3s", // at least\n}')
   expect(await messageOf(resolve({ config }))).toMatch(/it is not valid JSON: .* line 1/)
