@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { createElection } from './election.ts'
 import { healthSettings, HealthWatch } from './health.ts'
 import type { HealthOptions } from './health.ts'
+import { HealthLog } from './health-log.ts'
 import type { Leadership } from './leadership.ts'
 import type { BackgroundFailure } from '../contract/backend.ts'
 import { isMandateError } from '../errors.ts'
@@ -52,7 +53,8 @@ function watched(given: Partial<HealthOptions> = {}) {
   const reports: BackgroundFailure[] = []
   const settings = healthSettings({ check: patient.check, ...options, ...given }, 'candidate.health')
   const report = (failure: BackgroundFailure): void => void reports.push(failure)
-  const watch = new HealthWatch(settings, { clock, report }, 'health check')
+  const log = new HealthLog(() => undefined)
+  const watch = new HealthWatch({ ...settings, log }, { clock, report }, 'health check')
   return { clock, patient, reports, watch }
 }
 

@@ -1,6 +1,7 @@
 import type { BackendEnv } from '../contract/backend.ts'
 import { unknownOption } from '../input/unknown-options.ts'
 import { MandateError, formatValue } from '../errors.ts'
+import type { HealthLog } from './health-log.ts'
 import { afterCheck, unchecked, type Hysteresis } from './hysteresis.ts'
 import type { Timer } from '../seams/clock.ts'
 import { invalidOption } from '../input/invalid-option.ts'
@@ -32,6 +33,10 @@ export interface HealthPredicateOptions extends Omit<HealthOptions, 'check'> {
 
 export type HealthSettings = {
   readonly [option in keyof HealthOptions]-?: NonNullable<HealthOptions[option]>
+}
+
+export interface LoggedHealthSettings extends HealthSettings {
+  readonly log: HealthLog
 }
 
 const DURATION_MAX_MS = 2 ** 31 - 1
@@ -115,7 +120,7 @@ interface Run {
  * pause, a candidate that was healthy needs one success, and one that was unhealthy needs `successes` of them.
  */
 export class HealthWatch {
-  readonly #settings: HealthSettings
+  readonly #settings: LoggedHealthSettings
   readonly #env: Pick<BackendEnv, 'clock' | 'report'>
   readonly #during: string
   readonly #changed = new Set<() => void>()
@@ -128,7 +133,7 @@ export class HealthWatch {
   #run: Run | null = null
   #timer: Timer | null = null
 
-  constructor(settings: HealthSettings, env: Pick<BackendEnv, 'clock' | 'report'>, during: string) {
+  constructor(settings: LoggedHealthSettings, env: Pick<BackendEnv, 'clock' | 'report'>, during: string) {
     this.#settings = settings
     this.#env = env
     this.#during = during
@@ -272,6 +277,7 @@ export class HealthWatch {
     if (failure !== undefined) this.#cause = failure.error
     if (this.#state.is === 'down' && before !== 'down')
       this.#env.report({ during: this.#during, error: this.#cause, fromHealthCheck: true })
+    this.#settings.log.checked(before, this.#state.is, failure)
     for (const onChange of [...this.#changed]) onChange()
   }
 }

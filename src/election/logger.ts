@@ -113,7 +113,7 @@ export function adviser(
 }
 
 /** A logger may throw, or return a promise that rejects. */
-function safely(
+export function safely(
   logger: ElectionLogger,
   election: string,
   env: Pick<BackendEnv, 'report'>,

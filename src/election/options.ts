@@ -16,10 +16,11 @@ import type {
   Metadata,
 } from '../contract/backend.ts'
 import { healthSettings } from './health.ts'
-import type { HealthCheck, HealthOptions, HealthPredicateOptions, HealthSettings } from './health.ts'
+import type { HealthCheck, HealthOptions, HealthPredicateOptions, LoggedHealthSettings } from './health.ts'
+import { HEALTH_LOG, HealthLog, type WriteHealth } from './health-log.ts'
 import { unknownOption, unknownOptions, type KeysOf } from '../input/unknown-options.ts'
 import { DefaultCandidateId } from './candidate-id.ts'
-import { adviser, loggerOf } from './logger.ts'
+import { adviser, loggerOf, safely } from './logger.ts'
 import type { ElectionLogger, NestStyleLogger } from './logger.ts'
 import { invalidOption, REDACTED } from '../input/invalid-option.ts'
 
@@ -70,6 +71,11 @@ export interface CandidateOptions {
   readonly health?: HealthCheck | HealthOptions | HealthPredicateOptions | undefined
 }
 
+/** With the option that only Mandate's own callers pass. */
+export interface OwnCandidateOptions extends CandidateOptions {
+  readonly [HEALTH_LOG]?: HealthLog | undefined
+}
+
 /** Validated options, with defaults. */
 export interface ElectionSettings {
   readonly name: string
@@ -79,7 +85,7 @@ export interface ElectionSettings {
   readonly candidateId: string
   readonly priority: number
   readonly metadata: Metadata
-  readonly health: HealthSettings | null
+  readonly health: LoggedHealthSettings | null
   /** Null if nothing should be logged. */
   readonly logger: ElectionLogger | null
   /** The backend's environment. It reports failures to `logger` if the user has passed one. */
@@ -131,8 +137,11 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   const logger = loggerOf(options.logger)
   const env = (options.logger && logger && backend.env.withLogger?.(logger)) || backend.env
   const advise = adviser(logger, name, backend.env)
-  const health =
-    candidate.health === undefined ? null : healthSettings(candidate.health, 'candidate.health', advise)
+  const writeHealth: WriteHealth = (level, predicate) => {
+    const id = defaultId?.value ?? candidateId
+    if (logger !== null) safely(logger, name, env)(level, `candidate '${id}' of '${name}' ${predicate}`)
+  }
+  const health = healthOf(candidate, advise, writeHealth)
   if (typeof releaseOnExit !== 'boolean') throw invalidOption('releaseOnExit', releaseOnExit, 'true or false')
   const defaultId =
     candidateId === candidate.id ? undefined : new DefaultCandidateId(backend, candidateId, leaseMs)
@@ -154,6 +163,16 @@ export function electionSettings(options: ElectionOptions<Guarantee>): ElectionS
   return Object.defineProperty(settings, 'candidateId', CANDIDATE_ID) as typeof settings & {
     candidateId: string
   }
+}
+
+function healthOf(
+  candidate: OwnCandidateOptions,
+  advise: ElectionSettings['advise'],
+  write: WriteHealth,
+): LoggedHealthSettings | null {
+  if (candidate.health === undefined) return null
+  const log = candidate[HEALTH_LOG] ?? new HealthLog(write)
+  return { ...healthSettings(candidate.health, 'candidate.health', advise), log }
 }
 
 /** Returns a validated copy, so that later changes to the caller's object have no effect. */

@@ -1,6 +1,7 @@
 import { AsyncResource } from 'node:async_hooks'
 import type { OngoingFailure } from '../contract/backend.ts'
 import { createElection, type Election } from '../election/election.ts'
+import { HEALTH_LOG } from '../election/health-log.ts'
 import { checkKeys, ELECTION_OPTIONS, electionSettings } from '../election/options.ts'
 import type { ElectionOptions, ElectionSettings } from '../election/options.ts'
 import { RetryRule } from '../election/retry-rule.ts'
@@ -280,12 +281,12 @@ class ReplicaJobs implements Jobs {
   }
 
   #createJob(job: string, settings: JobSettings): Job {
-    const { name, logger, candidateId } = this.#settings
+    const { name, logger, candidateId, health } = this.#settings
     const { leaseMs } = settings
     const { backend, drain } = this.#shared
     // A candidate id has one lease, so a job with another lease needs another id.
     const id = leaseMs === this.#defaults.leaseMs ? candidateId : `${candidateId}-${leaseMs}ms`
-    const candidate = { ...this.#options.candidate, id }
+    const candidate = { ...this.#options.candidate, id, [HEALTH_LOG]: health?.log }
     const options = { ...this.#options, name: jobElection(name, job), leaseMs, candidate }
     return new Job({
       ...this.#shared,

@@ -1,7 +1,8 @@
 /** `run --health`: an unhealthy candidate does not campaign, and hands over once its command is dead. */
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
+import { answers } from './ask.ts'
 import { Cluster, leading } from './cluster.ts'
 import { isRunning, job, until } from './processes.ts'
 import type { Mandate } from './processes.ts'
@@ -10,7 +11,6 @@ import { testWithLongLease as test } from './staged.ts'
 const node = process.execPath
 const quick = ['--health-interval', '100ms', '--health-failures', '2', '--health-successes', '2']
 
-const names = (mandate: Mandate): readonly unknown[] => mandate.events().map(({ event }) => event)
 const isUnhealthy = (mandate: Mandate) => (): boolean =>
   mandate.events().some(({ reason, level }) => reason === 'unhealthy' && level === 'warn')
 
@@ -27,6 +27,36 @@ describe('run --health', { concurrent: true }, () => {
     await mandate.commandPid()
     mandate.kill('SIGTERM')
     expect(await mandate.ended).toBe(143)
+  })
+
+  test('logs each new cause and the recovery, and exports its health', async ({ stage }) => {
+    const code = join(stage.folder, 'code')
+    const exitWith = (value: number): void => {
+      writeFileSync(`${code}.new`, String(value))
+      renameSync(`${code}.new`, code)
+    }
+    exitWith(3)
+    const health = ['--health', `exit "$(cat ${code})"`, '--health-timeout', '30s', ...quick]
+    const flags = ['--backend', 'memory://', '--log-format', 'json', '--http', '127.0.0.1:0', ...health]
+    const mandate = stage.start(['run', 'job', ...flags, '--', node, job])
+    const logs = (text: string) =>
+      until(
+        () => mandate.stderr.includes(text),
+        text,
+        () => mandate.stderr,
+      )
+    await logs('does not campaign: the health command exited with 3')
+    const [url = ''] = /http:\/\/[\d.:]+/.exec(mandate.stderr) ?? []
+    const hasGauge = (value: number) =>
+      answers(mandate, url, '/metrics', ({ text }) =>
+        text.includes(`mandate_candidate_healthy{election="job"} ${value}\n`),
+      )
+    exitWith(4)
+    await logs('this candidate is still unhealthy: the health command exited with 4')
+    await hasGauge(0)
+    exitWith(0)
+    await logs('this candidate is healthy now')
+    await hasGauge(1)
   })
 
   test('gives up in the pause before a restart, even if the check recovers in that pause', async ({
@@ -68,7 +98,7 @@ describe('run --health', { concurrent: true }, () => {
     // Healthy again, it waits behind the one that leads now.
     rmSync(`${sick}${id}`)
     await until(
-      () => names(first).filter((name) => name === 'campaigning').length >= 2,
+      () => first.events('campaigning').some(({ reason }) => reason === 'healthy'),
       'it stands again',
       () => first.stderr,
     )

@@ -1,9 +1,13 @@
 /** `serve --health-url`: a sidecar campaigns only while its program answers. */
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { RequestListener } from 'node:http'
+import { createServer as createSecureServer } from 'node:https'
 import type { AddressInfo } from 'node:net'
+import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
+import { Authority } from '../integration/authority.ts'
 import { answers, get, led } from './ask.ts'
 import { Cluster, peerIds } from './cluster.ts'
 import { Stage, until } from './processes.ts'
@@ -61,6 +65,52 @@ test('waits for its program, and is live and ready meanwhile', async () => {
   expect(program.requests[0]).toBe('/healthz?k=hunter2')
   expect(serve.stderr).not.toContain('hunter2')
 })
+
+test('logs each new cause once, then the recovery, and exports its health', async () => {
+  const program = await startProgram(status(503))
+  const { serve, url, logs } = await startSidecar(['--health-url', program.url, ...quick, ...generous])
+  const hasGauge = (value: number) =>
+    answers(serve, url, '/metrics', ({ text }) =>
+      text.includes(`mandate_candidate_healthy{election="billing"} ${value}\n`),
+    )
+  await logs('status 503')
+  program.handler = status(404)
+  await logs('status 404')
+  const checks = program.requests.length
+  await until(() => program.requests.length > checks + 2, 'further checks')
+  await hasGauge(0)
+  program.handler = status(200)
+  await logs('healthy now')
+  await hasGauge(1)
+  expect(serve.events().filter(({ reason }) => String(reason).endsWith('healthy'))).toMatchObject([
+    { level: 'warn', reason: 'unhealthy', msg: expect.stringMatching(/does not campaign: .* 503$/) },
+    { level: 'warn', reason: 'unhealthy', msg: expect.stringMatching(/is still unhealthy: .* 404$/) },
+    { level: 'info', reason: 'healthy', msg: 'this candidate is healthy now' },
+  ])
+  program.handler = status(500)
+  await hasGauge(0)
+})
+
+test('accepts a certificate for the name of a Service on loopback', async () => {
+  const { certFile, keyFile } = new Authority(join(stage.folder, 'ca')).issue('billing.jobs.svc')
+  const server = createSecureServer({ cert: readFileSync(certFile), key: readFileSync(keyFile) }, status(200))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => server.close().closeAllConnections())
+  const probe = `https://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`
+  const { serve, url } = await startSidecar(['--health-url', probe, ...quick, ...generous])
+  await answers(serve, url, '/leader', led)
+})
+
+test.for([{ connection: 'upgrade', upgrade: 'websocket' }, {}])(
+  'counts status 101 with the headers %o as a failure, and keeps checking',
+  async (headers) => {
+    const program = await startProgram((_request, response) => void response.writeHead(101, headers).end())
+    const { serve, url, logs } = await startSidecar(['--health-url', program.url, ...quick, ...generous])
+    await logs('the health URL answered with status 101')
+    program.handler = status(200)
+    await answers(serve, url, '/leader', led)
+  },
+)
 
 test('hands over when its program dies, but only after its last answer has expired', async () => {
   const env = { MANDATE_BACKEND: `local://${stage.folder}/store` }
@@ -127,8 +177,9 @@ test('an observer and `run` ignore the URL with a warning', async () => {
 })
 
 test('warns of a health flag without a URL', async () => {
-  const { logs, serve } = await startSidecar(['--health-failures', '2'])
+  const { logs, serve, url } = await startSidecar(['--health-failures', '2'])
   await logs('has no effect')
+  expect((await get(url, '/metrics')).text).not.toContain('mandate_candidate_healthy')
   expect(serve.stderr).toContain('the flag --health-failures has no effect: add --health-url URL')
 })
 

@@ -55,7 +55,13 @@ export interface Findings {
 type Remedy = Pick<Problem, 'advice' | 'command' | 'alternative'>
 
 const DOCTOR: Remedy = { advice: 'To find out why:', command: 'mandate doctor' }
-const NO_REPLICA: Remedy = { advice: 'No standby has taken over. Start a replica.', command: null }
+/** An unhealthy candidate does not campaign, so the store has no trace of it. */
+const CHECK_HEALTH =
+  "If replicas are running, look for a failing health check in their logs, or in their sidecars'."
+const NO_REPLICA: Remedy = {
+  advice: `No standby has taken over. Start a replica. ${CHECK_HEALTH}`,
+  command: null,
+}
 const CHECK_CLOCKS = "Check the clocks, including this machine's. If the tick is wrong,"
 
 export function problemsIn(findings: Findings): readonly Problem[] {
@@ -133,8 +139,7 @@ function electionProblems(election: JudgedElection, { name: wanted, canList }: F
   const health = electionHealth(election, wanted)
   if (!isWrong(health)) return []
   const name = formatName(election.name)
-  const check =
-    "If the application is running, check the name, and that the backend URL has the application's prefix."
+  const check = `${CHECK_HEALTH} Also check the name, and that the backend URL has the application's prefix.`
   const search: Remedy = canList
     ? { advice: `${check} To list what is stored:`, command: 'mandate status' }
     : { advice: check, command: null }
@@ -268,7 +273,10 @@ function spreadProblem({ name, health, failingKeys, replicas }: SpreadReport): P
         'Fix the cause, or leave the key out of setKeys(). Keys are retried within 30 s, and count as failing until they have run for a minute.',
       )
     case 'no-plan':
-      return problem('has no plan', 'Start a replica, unless one is just taking over.')
+      return problem(
+        'has no plan',
+        'Start a replica, unless one is just taking over or its health check fails.',
+      )
     case 'unled-keys':
       return problem(
         'has unled keys',

@@ -14,5 +14,9 @@ export function healthWatch(plan: RunPlan, backend: Backend<Guarantee>, log: Run
   const env = { ...unmarked(process.env), MANDATE_ELECTION: plan.election, MANDATE_ID: plan.id }
   const settings = healthSettings(healthOptions(healthCommand(plan.health, env), plan), 'health')
   const report = ({ error }: { readonly error: unknown }): void => log.unhealthy(error)
-  return new HealthWatch(settings, { clock: backend.env.clock, report }, 'health check')
+  return new HealthWatch(
+    { ...settings, log: log.health },
+    { clock: backend.env.clock, report },
+    'health check',
+  )
 }

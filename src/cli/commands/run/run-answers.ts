@@ -15,6 +15,7 @@ import { healthOfPeer } from '../../diagnosis/peer-health.ts'
 import { hasStatus, watchQuorum } from '../../diagnosis/quorum-watch.ts'
 import { ElectionAnswers } from '../serve/election-answers.ts'
 import type { ViewedCandidate } from '../serve/election-view.ts'
+import { healthMetrics } from '../serve/serve-metrics.ts'
 import type { RunLog } from './run-log.ts'
 
 export interface RunAnswersOptions {
@@ -76,7 +77,11 @@ export async function startAnswers(options: RunAnswersOptions): Promise<RunAnswe
     candidate: candidateOf(election),
     report: () => report,
     peerProblem: () => peer?.notReadyYet(),
-    metrics: () => [...commandMetrics(labels, command()), ...(peer?.peerMetrics() ?? [])],
+    metrics: () => [
+      ...commandMetrics(labels, command()),
+      ...(settings.health === undefined ? [] : healthMetrics(election.name, log.health)),
+      ...(peer?.peerMetrics() ?? []),
+    ],
   })
   const { url } = await answers.listen()
   log.event({ event: 'campaigning', msg: `answering on ${url}` })

@@ -1,4 +1,5 @@
 /** The log of `run` and `serve`, written to stderr in the background, as plain text or NDJSON. */
+import { HealthLog } from '../../../election/health-log.ts'
 import { paletteFor } from '../../terminal/colour.ts'
 import { readable } from '../../terminal/error-text.ts'
 import { printable, printableJson } from '../../../input/control-characters.ts'
@@ -52,6 +53,11 @@ const FLAPPING_MS = 10_000
 const HELD_LINES_MAX = 200
 
 export class RunLog {
+  /** Continues after the line of `unhealthy()`. */
+  readonly health = new HealthLog((level, predicate) => {
+    const reason = level === 'warn' ? 'unhealthy' : 'healthy'
+    this.event({ event: 'campaigning', level, reason, msg: `this candidate ${predicate}` })
+  })
   #supersededAt: readonly number[] = []
   #hasReportedFlapping = false
   /** The latest lines that `--quiet` holds back. */

@@ -1,4 +1,5 @@
 /** The metrics of an election. `leader_election_master_status` is the metric of client-go, which existing alerts read. */
+import type { HealthLog } from '../../../election/health-log.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { Counter, MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { ElectionMetrics } from '../../../observability/election-metrics.ts'
@@ -33,6 +34,15 @@ export function serveMetrics(sources: MetricsSources): readonly MetricFamily[] {
       [{}],
     ),
     gauge('mandate_http_streams', 'Open event streams.', streams),
+  ]
+}
+
+/** Only a candidate with a health check has these. */
+export function healthMetrics(election: string, { isHealthy }: HealthLog): readonly MetricFamily[] {
+  return [
+    gauge('mandate_candidate_healthy', 'Whether its health check allows this candidate to campaign.', [
+      { labels: { election }, value: isHealthy ? 1 : 0 },
+    ]),
   ]
 }
 

@@ -2,7 +2,9 @@
 import type { Backend, BackgroundFailure } from '../../../contract/backend.ts'
 import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
+import { HEALTH_LOG } from '../../../election/health-log.ts'
 import type { Leadership } from '../../../election/leadership.ts'
+import type { OwnCandidateOptions } from '../../../election/options.ts'
 import { createElection } from '../../../index.ts'
 import type { Election } from '../../../index.ts'
 import { version } from '../../../version.ts'
@@ -23,6 +25,7 @@ import { ServedCandidate } from './candidate.ts'
 import type { LeadershipEvent } from './candidate.ts'
 import { ElectionAnswers } from './election-answers.ts'
 import { healthRequest } from './health-url.ts'
+import { healthMetrics } from './serve-metrics.ts'
 
 export interface ServePlan extends SettingValues {
   readonly election: string
@@ -88,7 +91,10 @@ export class Service {
       candidate: observe ? null : this.#candidate,
       report: () => this.#peers.poll(),
       peerProblem: () => peer?.notReadyYet(),
-      metrics: () => peer?.peerMetrics() ?? [],
+      metrics: () => [
+        ...(plan.healthUrl === undefined || observe ? [] : healthMetrics(plan.election, log.health)),
+        ...(peer?.peerMetrics() ?? []),
+      ],
       changed: (state) => {
         const isRunning = !this.#stop.signal.aborted
         this.#watchQuorum(state === 'unknown' && isRunning)
@@ -111,13 +117,14 @@ export class Service {
     const { healthUrl } = this.#plan
     const isChecked = healthUrl !== undefined && !observe
     const health = isChecked ? healthOptions(healthRequest(healthUrl), this.#plan) : undefined
+    const candidate: OwnCandidateOptions = { id, priority, metadata, health, [HEALTH_LOG]: this.#log.health }
     // Creating the election validates the name and the options before anything is opened.
     const election = createElection({
       name,
       backend: this.#backend,
       exclusivity,
       leaseMs,
-      candidate: { id, priority, metadata, health },
+      candidate,
       logger: false,
       // Programs may still act on a permit after this process has exited.
       releaseOnExit: false,
