@@ -66,6 +66,10 @@ export function migrationFor(prefix: string): readonly string[] {
   return [lock, tables, fill]
 }
 
+/** A block comment, because a log may join the lines, and `--` would then hide the grants. */
+const ROTATION_NOTE =
+  '/* If the user changes with each rotation, grant to a role that all those users belong to. */'
+
 /**
  * The migration with its grants. It always names the schema, because the administrator's `search_path` may lead to
  * another one than the role's.
@@ -87,7 +91,7 @@ export function remedyFor(prefix: string): SqlRemedy {
       const [role, tables] = [String(user['role']), Object.values(tablesOf(qualified))]
       return [
         ...creation,
-        `GRANT USAGE ON SCHEMA ${schema} TO ${role}`,
+        `${ROTATION_NOTE}\nGRANT USAGE ON SCHEMA ${schema} TO ${role}`,
         `GRANT SELECT, INSERT, UPDATE, DELETE\n  ON ${tables.join(', ')} TO ${role}`,
       ]
     },
