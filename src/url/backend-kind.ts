@@ -58,6 +58,12 @@ export interface DoctorSupport<Description> {
   readonly permissionProbe?: 'read' | 'campaign'
   /** Asks, without writing, which rules these credentials lack to lead an election that they can read. */
   missingRules?(description: Description, election: string, signal: AbortSignal): Promise<readonly string[]>
+  /** Asks, without writing, why a policy of the store would refuse a candidate that has the permissions to lead. */
+  admissionRefusal?(
+    description: Description,
+    bid: { readonly election: string; readonly leaseMs: number },
+    signal: AbortSignal,
+  ): Promise<string | undefined>
   /** Names an election to read instead, if winning the election `test` would disturb the job. */
   electionToRead?(description: Description, test: string): string | undefined
 }

@@ -66,6 +66,10 @@ export const kubernetesKind: BackendKind<KubernetesDescription> = {
       const { missingRules } = await import('../backends/kubernetes/facts.ts')
       return missingRules(description, election, signal)
     },
+    admissionRefusal: async (description, bid, signal) => {
+      const { admissionRefusal } = await import('../backends/kubernetes/facts.ts')
+      return admissionRefusal(description, bid, signal)
+    },
     forTest: ({ leaderLabel: _label, pod: _pod, events: _events, ...quiet }) => quiet,
     // With `lease`, the test election would share the job's Lease.
     electionToRead: ({ lease }) => lease,

@@ -1,5 +1,4 @@
 /** The Kubernetes driver, which runs record sessions on Leases through an API client. */
-import { createHash } from 'node:crypto'
 import type {
   BackendEnv,
   BackendCapabilities,
@@ -37,6 +36,7 @@ import { KubernetesLeases } from './lease-store.ts'
 import { lockFormats, type KubernetesObject, type LeaseVersion, type LockKind } from './lock-format.ts'
 import { scaledDurations } from './duration-options.ts'
 import type { ServerStart } from './server-start.ts'
+import { scopeOf } from './token-scope.ts'
 
 const WAITED_MS = 500
 
@@ -327,13 +327,4 @@ function unreachable(server: string, cause: unknown): MandateError<'BACKEND_UNAV
 function twoElections(lease: string, first: string, second: string): MandateError<'INVALID_OPTIONS'> {
   const message = `the option lease is '${lease}', and both '${first}' and '${second}' would campaign on it: give each election its own backend`
   return new MandateError('INVALID_OPTIONS', message, { option: 'lease', value: lease })
-}
-
-/**
- * The scope for an election that has none yet. It is computed as in Mandate 0.1, because leaders of that version may
- * alternate with newer ones, and fencing guards compare their tokens.
- */
-function scopeOf({ authorities, server }: ClusterAccess, namespace: string): string {
-  const pem = (authorities() ?? server).replace(/\s+/g, '')
-  return `kubernetes/${createHash('sha256').update(pem).digest('hex').slice(0, 16)}/${namespace}`
 }

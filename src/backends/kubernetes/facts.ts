@@ -3,9 +3,12 @@ import { textOf } from '../../clients/http.ts'
 import { ANSWER_MAX_BYTES, factsIn } from '../../runtime/http-facts.ts'
 import type { ClusterAccess } from './access/access.ts'
 import { findAccess } from './access/find-access.ts'
-import { ApiClient } from './api-client.ts'
+import { ApiClient, type ApiRequest } from './api-client.ts'
 import { ApiFailure } from './api-failure.ts'
-import { collectionPath, lockFormats, type LockKind } from './lock-format.ts'
+import { readLease, SCOPE_ANNOTATION, writeLease } from './lease-object.ts'
+import { collectionPath, lockFormats, type KubernetesObject, type LockKind } from './lock-format.ts'
+import { isRefusedByAdmission } from './refusals.ts'
+import { scopeOf } from './token-scope.ts'
 import type { StoreFacts } from '../../contract/store-facts.ts'
 
 interface Target {
@@ -13,7 +16,15 @@ interface Target {
   readonly namespace?: string | undefined
   readonly lease?: string | undefined
   readonly lock?: LockKind | undefined
+  readonly scope?: string | undefined
 }
+
+const DRY_RUN_LEADER = {
+  holder: 'mandate-doctor',
+  incarnation: 'dry-run',
+  exclusivity: 'time',
+  metadata: {},
+} as const
 
 export async function kubernetesFacts(
   { context, namespace }: Target,
@@ -63,6 +74,34 @@ export async function missingRules(target: Target, election: string, signal: Abo
   }
 }
 
+/**
+ * Returns why admission control would refuse the write with which a candidate wins `election`. An access review does not
+ * consult webhooks, policies or quotas, but a dry run does, and it stores nothing.
+ */
+export async function admissionRefusal(
+  target: Target,
+  { election, leaseMs }: { readonly election: string; readonly leaseMs: number },
+  signal: AbortSignal,
+): Promise<string | undefined> {
+  const access = await accessOf(target.context, signal)
+  const { namespace = access.namespace, lease: name = election, lock = 'lease' } = target
+  const format = lockFormats[lock]
+  const collection = collectionPath(format, namespace)
+  const client = new ApiClient(access)
+  try {
+    const base = await objectAt(client, `${collection}/${name}`, signal)
+    const transitions = base === null ? 1 : readLease(base, leaseMs, format).record.transitions + 1
+    const next = { ...DRY_RUN_LEADER, leaseMs, transitions }
+    const scope =
+      base?.metadata?.annotations?.[SCOPE_ANNOTATION] ?? target.scope ?? scopeOf(access, namespace)
+    const body = writeLease({ format, base, next, name, namespace, scope, wallMs: Date.now(), token: null })
+    const path = `${base === null ? collection : `${collection}/${name}`}?dryRun=All`
+    return await refusalOf(client, { method: base === null ? 'POST' : 'PUT', path, body, signal })
+  } finally {
+    await client.close()
+  }
+}
+
 /** The client certificate of the kubeconfig, as PEM. */
 export async function kubeconfigCertificate(
   { context }: Target,
@@ -71,6 +110,32 @@ export async function kubeconfigCertificate(
   const access = await accessOf(context, signal)
   const { certificate } = await access.credentials({ renew: false, signal })
   return certificate
+}
+
+async function refusalOf(client: ApiClient, dryRun: ApiRequest): Promise<string | undefined> {
+  try {
+    await client.call(dryRun)
+    return undefined
+  } catch (error) {
+    // The API server may wait longer for a webhook than we do, and it has just answered a read.
+    if (dryRun.signal.aborted) return 'a dry run of the write got no answer, perhaps because a webhook hangs'
+    // Other failures say nothing about admission. A conflict only means that the leader has renewed in the meantime.
+    return error instanceof ApiFailure && isRefusedByAdmission(error) ? error.message : undefined
+  }
+}
+
+/** Resolves with null if the object does not exist. */
+async function objectAt(
+  client: ApiClient,
+  path: string,
+  signal: AbortSignal,
+): Promise<KubernetesObject | null> {
+  try {
+    return (await client.call({ method: 'GET', path, signal })) as KubernetesObject
+  } catch (error) {
+    if (error instanceof ApiFailure && error.isAbsent) return null
+    throw error
+  }
 }
 
 function isMissing(client: ApiClient, path: string, signal: AbortSignal): Promise<boolean> {

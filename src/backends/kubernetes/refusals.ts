@@ -25,11 +25,15 @@ interface Refused extends Target {
 export const lacksRight = (message: string): boolean =>
   /User "(?!system:anonymous")[^"]*" cannot /.test(message)
 
+const POLICY = /exceeded quota|is being terminated|denied (the )?request/
+
 function kindOfForbidden({ message }: ApiFailure): FailureKind {
-  return /exceeded quota|is being terminated|denied (the )?request/.test(message)
-    ? 'policy'
-    : 'election-permissions'
+  return POLICY.test(message) ? 'policy' : 'election-permissions'
 }
+
+/** The status does not tell, because a webhook or policy chooses its own, and a webhook that is down causes a 500. */
+export const isRefusedByAdmission = ({ message }: ApiFailure): boolean =>
+  POLICY.test(message) || message.includes('failed calling webhook')
 
 /** A new Role would be bound to nobody, so the advice is to change the one that is in use. */
 function roleAdvice({ lease, verb }: Pick<Refused, 'lease' | 'verb'>): string {

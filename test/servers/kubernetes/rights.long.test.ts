@@ -194,6 +194,51 @@ describe('doctor NAME', () => {
     expect(code).toBe(0)
     expect(await stored()).toEqual(before)
   })
+
+  it.each([false, true])(
+    'warns of a policy that refuses what a candidate writes (Lease: %s)',
+    async (exists) => {
+      const namespace = await freshNamespace()
+      await grant(namespace)
+      await permitted(namespace)
+      const leases = `/apis/coordination.k8s.io/v1/namespaces/${namespace}/leases`
+      if (exists) await server.call('POST', leases, { metadata: { name: 'billing' } })
+      const admission = '/apis/admissionregistration.k8s.io/v1'
+      const rule = { apiGroups: ['*'], apiVersions: ['*'], resources: ['leases'], operations: ['*'] }
+      await server.call('POST', `${admission}/validatingadmissionpolicies`, {
+        metadata: { name: namespace },
+        spec: {
+          matchConstraints: {
+            resourceRules: [rule],
+            namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': namespace } },
+          },
+          validations: [
+            { expression: 'object.spec.leaseDurationSeconds < 20', message: 'the lease is too long' },
+          ],
+        },
+      })
+      await server.call('POST', `${admission}/validatingadmissionpolicybindings`, {
+        metadata: { name: namespace },
+        spec: { policyName: namespace, validationActions: ['Deny'] },
+      })
+      const tooLong = { metadata: { name: 'other' }, spec: { leaseDurationSeconds: 30 } }
+      const isRefused = async () =>
+        (await server.call('POST', `${leases}?dryRun=All`, tooLong)).status === 422
+      await expect.poll(isRefused, { timeout: 30_000 }).toBe(true)
+
+      const stage = new Stage()
+      onTestFinished(() => stage.close())
+      const env = {
+        KUBECONFIG: server.kubeconfig('worker', server.url, namespace),
+        MANDATE_BACKEND: 'k8s://',
+      }
+      const doctor = (lease: string) => stage.finish(['doctor', 'billing'], { ...env, MANDATE_LEASE: lease })
+      const { code, stdout } = await doctor('30s')
+      expect(stdout).toMatch(/^admission +ok +warning: .*the lease is too long/ms)
+      expect(code).toBe(0)
+      expect((await doctor('15s')).stdout).not.toContain('admission')
+    },
+  )
 })
 
 describe('work that keeps failing', () => {

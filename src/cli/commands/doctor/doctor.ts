@@ -107,7 +107,9 @@ async function backendChecks(
           ? await failureReportCheck(backend, name, backendKind(description)?.doctor?.permissionProbe)
           : undefined
       const ofLeading =
-        toRead !== undefined && elected.ok ? await leadingCheck(description, toRead) : undefined
+        toRead !== undefined && elected.ok
+          ? await leadingCheck(description, toRead, terms.leaseMs ?? backend.timing.leaseMs)
+          : undefined
       const checks = [elected, ofLeading ?? [], ofReport ?? [], ofCluster?.checks ?? []].flat()
       const dataDir = isEmbedded(description) ? description.dataDir : undefined
       if (dataDir === undefined) return checks

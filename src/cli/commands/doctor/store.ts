@@ -48,8 +48,19 @@ export async function storeChecks(description: BackendDescription): Promise<read
   ]
 }
 
-/** Warns if these credentials cannot lead an election. That is no problem, because an observer's account only reads. */
+/**
+ * Warns if these credentials cannot lead an election. That is no problem, because an observer's account only reads, and a
+ * policy may treat the candidates differently.
+ */
 export async function leadingCheck(
+  description: BackendDescription,
+  election: string,
+  leaseMs: number,
+): Promise<Check | undefined> {
+  return (await permissionsCheck(description, election)) ?? admissionCheck(description, election, leaseMs)
+}
+
+async function permissionsCheck(
   description: BackendDescription,
   election: string,
 ): Promise<Check | undefined> {
@@ -59,4 +70,24 @@ export async function leadingCheck(
   if (rules.length === 0) return undefined
   const found = [`warning: this account can read '${election}', but cannot lead it`, ...rules].join('\n')
   return { ...good('permissions', found), fix: 'if candidates use it, add the rules below to its Role' }
+}
+
+async function admissionCheck(
+  description: BackendDescription,
+  election: string,
+  leaseMs: number,
+): Promise<Check | undefined> {
+  const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS)
+  const requesting = backendKind(description)?.doctor?.admissionRefusal?.(
+    description,
+    { election, leaseMs },
+    signal,
+  )
+  const refusal = await requesting?.catch(() => undefined)
+  if (refusal === undefined) return undefined
+  const found = `warning: admission control does not let this account lead '${election}'\n${refusal}`
+  return {
+    ...good('admission', found),
+    fix: 'repair the webhook, policy or quota below, or exempt this election from it',
+  }
 }
