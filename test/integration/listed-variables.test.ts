@@ -24,7 +24,7 @@ function allowOnly(allowed: Readonly<Record<string, string>> = {}): void {
     if (caller?.includes(source) === true) throw new Error(`Requires env access to "${name}"`)
     return realEnv[name]
   }
-  process.env = new Proxy(realEnv, { get: read, has: read as () => never })
+  process.env = new Proxy<NodeJS.ProcessEnv>(realEnv, { get: read, has: read as () => never })
 }
 
 describe('a variable that the library can do without counts as unset', () => {
