@@ -31,6 +31,7 @@ local function write(key, name, token, session, holder, metadata)
   put(key, 'token', token, 'session', session, 'holder', holder, 'metadata', metadata)
   put(KEYS[3], name, '')
 end
+-- A malformed field gives nil, and counts as a missing session everywhere.
 local function parse(session)
   local id, ends, lease = string.match(session or '', '^(%S+) (%d+) (%d+)$')
   return id, tonumber(ends), tonumber(lease)
@@ -66,7 +67,8 @@ if not redis.call('HGET', KEYS[1], 'scope') then put(KEYS[1], 'scope', arg()) en
   /** ARGV: candidate id, session, its TTL in ms, its lease in ms. */
   join: `${timed}
 local candidate, id, forMs, leaseMs = arg(), arg(), arg(), arg()
-put(KEYS[2], candidate, redis.call('HGET', KEYS[2], candidate) or id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(leaseMs * 1000))`,
+local known = redis.call('HGET', KEYS[2], candidate)
+put(KEYS[2], candidate, parse(known) and known or id .. ' ' .. text(now + forMs * 1000) .. ' ' .. text(leaseMs * 1000))`,
 
   /** ARGV: candidate id, session, its last expiry, its TTL in ms; for each bid: name, token, lower bound, metadata. */
   sync: `${timed}
@@ -90,10 +92,10 @@ end
 local longest, longestId, sessions = 0, '', candidate == '' and {} or redis.call('HGETALL', KEYS[2])
 for i = 2, #sessions, 2 do
   local _, ends, lease = parse(sessions[i])
-  if ends + lease > now and lease > longest then longest, longestId = lease, sessions[i - 1] end
+  if ends and ends + lease > now and lease > longest then longest, longestId = lease, sessions[i - 1] end
 end
 local identity = string.match(replication, 'master_replid:%x+') or ''
-return {scope, text(now), identity, text(longest), longestId, redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
+return {scope, text(now), identity, text(longest), longestId, known and redis.call('HGET', KEYS[2], candidate) or '', isRenewed and 1 or 0, rows}`,
 
   /** ARGV: candidate id, session, its expiry or 0; for each row: name. */
   leave: `${common}
@@ -174,7 +176,7 @@ end`,
 local before, sessions, left = tonumber(arg()), redis.call('HGETALL', KEYS[2]), ${BATCH_MAX}
 for i = 2, #sessions, 2 do
   local _, ends, lease = parse(sessions[i])
-  if left > 0 and ends + lease < before then left = left - redis.call('HDEL', KEYS[2], sessions[i - 1]) end
+  if left > 0 and (not ends or ends + lease < before) then left = left - redis.call('HDEL', KEYS[2], sessions[i - 1]) end
 end`,
 } as const
 

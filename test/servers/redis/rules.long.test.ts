@@ -14,6 +14,19 @@ playEarlierRecord(scene, async ({ server, prefix }, quiet, formerServer) => {
   await server.operator.hset(`{${prefix}}:store`, { quiet, ...(formerServer && { server: formerServer }) })
 })
 
+it.each(['', 'id soon 1', 'id 1 2 3'])('the malformed session %j counts as a missing one', async (field) => {
+  const { server, prefix, table, a, b } = await scene()
+  const sessions = `{${prefix}}:sessions`
+  await server.operator.hset(sessions, { b: field, retired: field })
+  expect(await a.bid(0n)).toMatchObject({ session: 'a-1' })
+  expect((await b.view()).candidateSession).toBeNull()
+
+  const successor = await sessionIn(table, 'b', { id: 'b-2' })
+  expect((await successor.view()).candidateSession?.id).toBe('b-2')
+  await table.purge(0, call)
+  expect((await server.operator.hkeys(sessions)).toSorted()).toEqual(['a', 'b'])
+})
+
 it("a rival cannot win while a cluster has moved the leader's session, but not yet its election", async () => {
   const startNode = async (): Promise<RedisServer> => {
     const node = await RedisServer.start(['--cluster-enabled', 'yes', '--cluster-announce-ip', '127.0.0.1'])
