@@ -204,8 +204,9 @@ export interface ElectionTable {
    */
   publish(row: RowContent, o: Call): Promise<boolean>
   /**
-   * Replaces the metadata of each row if it still is `from`. Such rows have the token 0n. Durable. Resolves with the
-   * names that have certainly matched, which need not be all of them.
+   * Replaces the metadata of each row if it still is `from`, where null matches a missing row and one without metadata.
+   * Such rows have the token 0n. Durable. Resolves with the names that have certainly matched, which need not be all of
+   * them.
    */
   swap(swaps: readonly Swap[], o: Call): Promise<readonly string[]>
   /** Overwrites or creates rows. Those without a session are announced as `- - NAME`. */

@@ -134,7 +134,7 @@ WHERE (e.session = $2 OR ${isVacant}) AND ${IS_WRITABLE}`,
     isPublished: `SELECT 1 FROM ${election} WHERE name = $1 AND token = $2 AND session = $3 AND metadata = $4`,
     /** $1: name, old text and new text. */
     swap: `INSERT INTO ${election} (name, token, metadata) SELECT c0, 0, c2 FROM ($1) given WHERE ${IS_WRITABLE}
-ON DUPLICATE KEY UPDATE metadata = if(metadata = c1, c2, metadata)`,
+ON DUPLICATE KEY UPDATE metadata = if(metadata <=> c1, c2, metadata)`,
     put: `INSERT INTO ${election} (name, token, session, holder, metadata) SELECT * FROM ($1) given WHERE ${IS_WRITABLE}
 ON DUPLICATE KEY UPDATE token = c1, session = c2, holder = c3, metadata = c4`,
     // The statement uses no alias, because that would need a default database.

@@ -115,7 +115,7 @@ WHERE name = (SELECT name FROM ${election} WHERE name = $1 AND token = $2::bigin
 RETURNING ${notify("'-'", 'session', 'name')}`,
     /** $1: the new texts, $2: the old ones, each as an object by name. A missing row is inserted in any case. */
     swap: `INSERT INTO ${election} AS e (name, token, metadata) SELECT key, 0, value FROM json_each_text($1::text::json) ORDER BY key
-ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE e.metadata = (SELECT $2::text::jsonb) ->> e.name
+ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE e.metadata IS NOT DISTINCT FROM (SELECT $2::text::jsonb) ->> e.name
 RETURNING name, ${DURABLY},
   (SELECT $2::text::jsonb) ->> e.name IS NULL OR EXISTS (SELECT 1 FROM ${election} WHERE name = e.name) AS has_matched`,
     put: `INSERT INTO ${election} (name, token, session, holder, metadata)
