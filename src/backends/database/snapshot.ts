@@ -1,4 +1,5 @@
-import type { LeaderRecord, Metadata } from '../../contract/backend.ts'
+import { isMetadata, jsonIn } from '../../clients/foreign-data.ts'
+import type { LeaderRecord } from '../../contract/backend.ts'
 import type { NamedRow, View } from './election-table.ts'
 
 /** The rows of one answer, by name. */
@@ -27,7 +28,8 @@ export class Snapshot {
   }
 }
 
-/** For the row of an election whose session is alive. */
+/** For the row of an election whose session is alive. It is led even if somebody has made its metadata unreadable. */
 export function leaderIn({ holder, token, metadata }: NamedRow): LeaderRecord {
-  return { id: holder ?? '', token, metadata: JSON.parse(metadata ?? '{}') as Metadata }
+  const stored = jsonIn(metadata ?? '{}')
+  return { id: holder ?? '', token, metadata: isMetadata(stored) ? stored : {} }
 }

@@ -13,6 +13,11 @@ playOnDatabase({
       reassign: run(`UPDATE ${prefix}_election e JOIN ${prefix}_election r ON r.name = 'reports'
         SET e.session = r.session, e.holder = r.holder`),
       prolong: run(`UPDATE ${prefix}_session SET expires_at = expires_at + INTERVAL 1 DAY`),
+      overwrite: async (name, text) =>
+        (await server.client()).query(`UPDATE ${prefix}_election SET metadata = ? WHERE name = ?`, [
+          text,
+          name,
+        ]),
     }
   },
   isRequest: (piece) => /(UPDATE|DELETE|INSERT)/.test(piece.toString('latin1')),

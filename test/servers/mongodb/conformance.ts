@@ -42,6 +42,10 @@ export function playOnMongo(start: () => Promise<MongoServers>): void {
             .collection<{ _id: string }>(`${prefix}_session`)
             .updateOne({ _id: 'former' }, [{ $set: { expiresAt: { $add: ['$expiresAt', 86_400_000] } } }]),
         ),
+      overwrite: (_id, metadata) =>
+        edit(server, (db) =>
+          db.collection<{ _id: string }>(`${prefix}_election`).updateOne({ _id }, { $set: { metadata } }),
+        ),
     }),
     // The client closes its own sockets, which takes until their timeout if the server is slow or silent.
     ownsSockets: false,

@@ -12,6 +12,11 @@ playOnDatabase({
       server.run(`UPDATE ${prefix}_election SET (session, holder) =
         (SELECT session, holder FROM ${prefix}_election WHERE name = 'reports')`),
     prolong: () => server.run(`UPDATE ${prefix}_session SET expires_at = expires_at + '1 day'`),
+    overwrite: async (name, text) =>
+      (await server.client()).query(`UPDATE ${prefix}_election SET metadata = $1 WHERE name = $2`, [
+        text,
+        name,
+      ]),
   }),
   isRequest: (piece) => /(UPDATE|DELETE|INSERT)/.test(piece.toString('latin1')),
   evidence: async (server, prefix, id) => {

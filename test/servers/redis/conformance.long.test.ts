@@ -17,6 +17,7 @@ playOnDatabase({
       const [id, ends, lease] = String(await operator.hget(`{${prefix}}:sessions`, 'former')).split(' ')
       await operator.hset(`{${prefix}}:sessions`, 'former', `${id} ${Number(ends) + 86_400e6} ${lease}`)
     },
+    overwrite: (name, text) => operator.hset(`{${prefix}}:election:${name}`, 'metadata', text ?? ''),
   }),
   isRequest: (piece) => /\beval/i.test(piece.toString('latin1')),
 })
