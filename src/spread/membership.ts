@@ -6,7 +6,9 @@ import { isGivenUp } from '../observability/channels.ts'
 import { linkSignals, onAbort } from '../waiting/abort.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
+import { electionOf } from './context.ts'
 import type { ReplicaContext } from './context.ts'
+import { isMember } from './plan.ts'
 import { publishPlans } from './planner.ts'
 import { holdSeat } from './seat.ts'
 import type { SelfCheck } from './self-check.ts'
@@ -19,6 +21,11 @@ const GATHER_MS = 1000
 /** How long the replicas may take to come back after an outage. It covers the longest delay between two campaigns. */
 const RETURN_MS = 5000
 const REJOIN_MS = 250
+/**
+ * A planner that stops releases its own elections. In an outage that can take longer than a short lease, which would be
+ * reported as work that ignores its signal. Each release has a time limit, so the planner needs none.
+ */
+const PLANNER_DRAIN_MS = 2 ** 31 - 1
 
 export interface MembershipEvents {
   /** Resolves when this replica has seen its first plan. */
@@ -102,12 +109,18 @@ export class Membership {
     const own = { seat, keepSlotsUntilMs: clock.monotonicMs() + (this.#suspectsOutage ? RETURN_MS : 0) }
     await answerWithin(this.#events.planSeen, undefined, { clock, ms: GATHER_MS, signal })
     if (signal.aborted) return
-    await this.#planning.lead((leadership) => publishPlans(this.#context, own, leadership), { signal })
+    await this.#planning.lead((leadership) => publishPlans(this.#context, own, leadership), {
+      signal,
+      drainMs: PLANNER_DRAIN_MS,
+    })
   }
 
   /**
    * The planner watches only a few seats above those that it knows. If it overlooks this seat, a lower one must be
    * free, so the replica moves there.
+   *
+   * A seat whose metadata was damaged is overlooked too, and moving repairs it. But if it is the planner's own, there
+   * are no new plans that could show this, so the planner reads its seat.
    */
   async #moveIfOverlooked(seat: number, { signal, resign }: Leadership): Promise<void> {
     const { env, settings } = this.#context
@@ -115,9 +128,18 @@ export class Membership {
       await pauseAtMost(env.clock, settings.leaseMs + RETURN_MS, signal)
       if (signal.aborted) return
       const isMissing = this.#context.plan?.seats.includes(seat) === false
-      misses = isMissing && !this.#selfCheck.isAway ? misses + 1 : 0
+      const isDamaged = this.#planning.isLeader && (await this.#isDamaged(seat, signal))
+      misses = isDamaged || (isMissing && !this.#selfCheck.isAway) ? misses + 1 : 0
     }
     this.#former = undefined
     await resign()
+  }
+
+  async #isDamaged(seat: number, signal: AbortSignal): Promise<boolean> {
+    const election = electionOf(this.#context.settings, `seat.${seat}`)
+    // The session reports an outage.
+    const state = await election.current({ signal }).catch(() => undefined)
+    await election.close()
+    return state?.type === 'led' && !isMember(state.leader)
   }
 }
