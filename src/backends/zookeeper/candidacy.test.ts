@@ -12,7 +12,7 @@ const dialect = dialects['curator-latch']
 const successor = `${dialect.prefix('0'.repeat(32))}0000000002`
 
 /** The first candidate of an election, with a server that answers in order. */
-function candidate() {
+function candidate(number = '0000000001') {
   const clock = manualClock()
   let children: readonly string[] = []
   const watchers: ((event: { type: 'deleted' }) => void)[] = []
@@ -23,10 +23,11 @@ function candidate() {
     timeoutMs: 10_000,
     chroot: '',
     create: async (prefix: string) => {
-      const path = `${prefix}0000000001`
+      const path = `${prefix}${number}`
       children = [nameOf(path)]
       return { path, stat: { czxid: 5n } }
     },
+    delete: async (): Promise<void> => void (children = []),
     sync: async (): Promise<void> => undefined,
     getData: async (path: string, watcher: (event: { type: 'deleted' }) => void) => {
       if (!children.includes(nameOf(path))) throw new ZooKeeperError('NONODE', path)
@@ -84,6 +85,19 @@ it('a candidate does not lead beside an earlier one of another dialect, which it
   const leader = `${dialects.kazoo.prefix('f'.repeat(32))}0000000000`
   client.getChildren = async () => ({ children: [leader, ...(await getChildren()).children] })
   await expect(candidacy.acquire()).rejects.toThrow('both would lead')
+})
+
+it.each(['2147483647', '-2147483648', '-000000001'])(
+  'a candidate with the number %s leaves instead of leading',
+  async (number) => {
+    const { client, candidacy } = candidate(number)
+    await expect(candidacy.acquire()).rejects.toThrow('sequence numbers of /job are used up')
+    expect(await client.getChildren()).toEqual({ children: [] })
+  },
+)
+
+it('a candidate with the last unique number leads', async () => {
+  expect(await candidate('2147483646').candidacy.acquire()).toBe(5n)
 })
 
 it('a leader asks for renewals that a quorum has confirmed, since a deposed server answers the others', async () => {
