@@ -44,6 +44,13 @@ export class MysqlServer extends LoneServer {
     })
   }
 
+  /** Calls `uuid_short()` until it carries into the server's start time, as some weeks of reads do. */
+  async age(): Promise<void> {
+    const client = await this.client()
+    await client.query('SET @calls = 16777216 - (uuid_short() & 16777215)')
+    await client.query('DO benchmark(@calls, uuid_short())')
+  }
+
   /** Ended together with the server. */
   async client(): Promise<Connection> {
     const client = await createConnection(urlOf(this.address))
@@ -57,6 +64,21 @@ export class MysqlServer extends LoneServer {
     for (const client of this.#clients) client.destroy()
     await super.close()
   }
+}
+
+/** Gives `replica` the present contents of Mandate's tables. */
+export async function copyTables(primary: MysqlServer, replica: MysqlServer): Promise<void> {
+  const [from, to] = [await primary.client(), await replica.client()]
+  for (const table of ['mandate_store', 'mandate_session', 'mandate_election']) await copy(from, to, table)
+}
+
+async function copy(from: Connection, to: Connection, table: string): Promise<void> {
+  const [[made]] = (await from.query(`SHOW CREATE TABLE ${table}`)) as [Record<string, string>[], unknown]
+  await to.query(`DROP TABLE IF EXISTS ${table}`)
+  await to.query(made?.['Create Table'] ?? '')
+  const sql = `SELECT * FROM ${table}`
+  const [rows] = await from.query({ sql, rowsAsArray: true, typeCast: (field) => field.string() })
+  if ((rows as unknown[]).length > 0) await to.query(`INSERT INTO ${table} VALUES ?`, [rows])
 }
 
 const options = (folder: string): readonly string[] => [

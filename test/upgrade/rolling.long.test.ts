@@ -3,7 +3,8 @@ import { beforeAll, describe, it, type ExpectStatic } from 'vitest'
 import { verdictOn, type LeadershipRecord } from '../chaos/oracle.ts'
 import { peerIds, type PeerId } from '../cli/cluster.ts'
 import { Deployment, KEYS, SLOWLY, YEARLY, type Replica } from './deployment.ts'
-import { built, checkout, has, testedVersions, type Build } from './releases.ts'
+import { playMysqlIdentity } from './mysql-identity.ts'
+import { built, checkout, has, previousVersion, testedVersions, type Build } from './releases.ts'
 import { storesOf, TEST_OPTIONS } from './stores.ts'
 
 class Rollout {
@@ -142,3 +143,5 @@ describe.each(testedVersions)('replicas of %s and of the checkout', (version) =>
     },
   )
 })
+
+if (storesOf(previousVersion).includes('mysql')) playMysqlIdentity(previousVersion)

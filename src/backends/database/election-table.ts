@@ -122,6 +122,11 @@ export interface View {
   /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
   readonly identity: string | null
   /**
+   * For an identity that also changes while the server keeps running. Returns true only if `earlier` is certainly an
+   * identity that this very server has had since it last started.
+   */
+  readonly continues?: (earlier: string) => boolean
+  /**
    * For a store that keeps its identity through a failover: names the machine whose clock gave `nowUs`. Null behind
    * routers, where each request may get its time from another clock, so that a renewal must not depend on it.
    */

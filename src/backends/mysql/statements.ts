@@ -19,6 +19,10 @@ export const SERVER = `/*!80000 @@server_uuid */ /*M! concat(@@server_id, '@', @
 /** The upper bits of `uuid_short()` are the server's start time. A crash may undo commits that were not flushed. */
 const IDENTITY = `concat(${SERVER}, '.', uuid_short() >> 24)`
 
+/** For `server-run.ts`. It is one statement, so that no proxy can get the identity and the uptime from two servers. */
+export const UPTIME = `SELECT ${IDENTITY} AS server_identity, ${NOW_US} AS now_us, variable_value AS uptime_s
+FROM /*!80000 performance_schema.global_status */ /*M! information_schema.global_status */ WHERE variable_name = 'Uptime'`
+
 /**
  * This condition is part of every write except the schema. `read_only` does not apply to users such as root, who would
  * keep writing to a former primary and break its replication.

@@ -1,13 +1,12 @@
 /** The primary is replaced by a replica that lacks the newest writes. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { createPool } from 'mysql2/promise'
-import type { Connection } from 'mysql2/promise'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { mysql } from '../../../src/backends/mysql.ts'
 import { sourceOf } from '../../../src/backends/mysql/clients.ts'
 import { SERVER } from '../../../src/backends/mysql/statements.ts'
 import { createElection } from '../../../src/election/election.ts'
-import { MysqlServer, urlOf } from '../mysql.ts'
+import { copyTables, MysqlServer, urlOf } from '../mysql.ts'
 import { FaultProxy } from '../proxy.ts'
 
 const leaseMs = 2000
@@ -32,21 +31,12 @@ const candidate = (name: string, ownLeaseMs?: number) =>
  * Copies the tables to the replica, except for `changes`, and redirects all connections to it. Returns the time of that.
  */
 async function promote(...changes: readonly string[]): Promise<number> {
-  const [from, to] = [await primary.client(), await replica.client()]
-  for (const table of ['mandate_store', 'mandate_session', 'mandate_election']) await copy(from, to, table)
+  await copyTables(primary, replica)
+  const to = await replica.client()
   for (const change of changes) await to.query(change)
   address.redirect(replica.address)
   ;[primary, replica] = [replica, primary]
   return performance.now()
-}
-
-async function copy(from: Connection, to: Connection, table: string): Promise<void> {
-  const [[made]] = (await from.query(`SHOW CREATE TABLE ${table}`)) as [Record<string, string>[], unknown]
-  await to.query(`DROP TABLE IF EXISTS ${table}`)
-  await to.query(made?.['Create Table'] ?? '')
-  const sql = `SELECT * FROM ${table}`
-  const [rows] = await from.query({ sql, rowsAsArray: true, typeCast: (field) => field.string() })
-  if ((rows as unknown[]).length > 0) await to.query(`INSERT INTO ${table} VALUES ?`, [rows])
 }
 
 it('a promoted replica elects no leader for one lease, and the leader that it knows goes on', async () => {
@@ -246,9 +236,8 @@ it.each(['resign', 'proclaim', 'join', 'make', 'memo', 'quiet'] as const)(
 it('an observer leaves a primary that was made read-only, although it writes nothing', async () => {
   const [observer, next] = [candidate('demoted'), candidate('demoted')]
   expect(await observer.current()).toMatchObject({ type: 'vacant' })
-  const [from, to] = [await primary.client(), await replica.client()]
-  for (const table of ['mandate_store', 'mandate_session', 'mandate_election']) await copy(from, to, table)
-  await from.query('SET GLOBAL read_only = 1')
+  await copyTables(primary, replica)
+  await (await primary.client()).query('SET GLOBAL read_only = 1')
   address.redirect(replica.address, { keepsOpen: true })
   await next.campaign()
   await expect.poll(() => observer.current(), { timeout: 60_000 }).toMatchObject({ type: 'led' })

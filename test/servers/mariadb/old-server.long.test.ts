@@ -1,0 +1,69 @@
+/** A server whose `uuid_short()` has carried into its start time. `test/upgrade/` has it beside an earlier release. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { DataLossTracker } from '../../../src/backends/database/data-loss-tracker.ts'
+import { DATA_LOSS_MARKER } from '../../../src/backends/database/row-names.ts'
+import { sourceOf } from '../../../src/backends/mysql/clients.ts'
+import { MysqlTable } from '../../../src/backends/mysql/table.ts'
+import { manualClock } from '../../../src/testing/manual-clock.ts'
+import { MysqlServer, urlOf } from '../mysql.ts'
+import { call, sessionIn, tableEnv } from '../table-rules.ts'
+
+const LEASE_MS = 1000
+
+let server: MysqlServer
+beforeAll(async () => {
+  server = await MysqlServer.start()
+  const operator = await server.client()
+  await operator.query('CREATE USER plain')
+  await operator.query('GRANT SELECT, INSERT, UPDATE, DELETE, CREATE ON app.* TO plain')
+})
+afterAll(() => server.close())
+
+/** A process without any privilege outside its database. Each `look()` is a renewal, and gives the reason for a wait. */
+async function processIn(prefix: string, id: string) {
+  const table = new MysqlTable(
+    sourceOf(urlOf(server.address).replace('mandate@', 'plain@')),
+    prefix,
+    tableEnv(),
+  )
+  onTestFinished(() => table.close())
+  if (!(await table.prepare(call))) await table.create(undefined, call)
+  const clock = manualClock()
+  const tracker = new DataLossTracker(clock, LEASE_MS)
+  const session = await sessionIn(table, id)
+  const view = () => session.view([DATA_LOSS_MARKER])
+  await tracker.writeFirstMarker(await view(), table, call)
+  const look = async (): Promise<string | undefined> => {
+    // The first request after a restart may still meet the old connection.
+    const seen = await view().catch(view)
+    tracker.serverClock.saw(seen.nowUs)
+    tracker.checkForSigns(seen)
+    await tracker.warnOthers(table, call)
+    return tracker.workFromMs(LEASE_MS) > clock.monotonicMs() ? tracker.explain(LEASE_MS) : undefined
+  }
+  return { look, identity: async () => (await view()).identity }
+}
+
+it('nobody waits after a carry, neither a running process nor a new one', async () => {
+  const running = await processIn('carry', 'running')
+  const before = await running.identity()
+  expect(await running.look()).toBeUndefined()
+  await server.age()
+  expect(await running.identity()).not.toBe(before)
+  expect(await running.look()).toBeUndefined()
+  await server.age()
+  expect(await (await processIn('carry', 'new')).look()).toBeUndefined()
+})
+
+it.each(['running', 'new'])('a %s process waits after a restart, even if a carry follows', async (kind) => {
+  const prefix = `restart_${kind}`
+  const running = await processIn(prefix, 'running')
+  expect(await running.look()).toBeUndefined()
+  // The start time is in seconds, and the carries of this test have taken less than the usual weeks.
+  await sleep(3000)
+  await server.restart()
+  await server.age()
+  const first = kind === 'running' ? running : await processIn(prefix, 'new')
+  expect(await first.look()).toContain('restarted or replaced')
+})
