@@ -25,6 +25,16 @@ describe('a new process', () => {
     await within(50, start('c').election('other').campaign())
   })
 
+  it('waits a lease after finding a damaged marker, and replaces it for later processes', async () => {
+    const { server, start, within, lead } = scene()
+    await lead(start('a'), 'other')
+    server.rows.set(DATA_LOSS_MARKER, { ...server.rows.get(DATA_LOSS_MARKER)!, metadata: '{"serial":' })
+    const winning = start('b').election('job').campaign()
+    await expect(within(0.9 * LEASE_MS, winning)).rejects.toThrow('nothing happened')
+    await within(LEASE_MS, winning)
+    await within(50, start('c').election('third').campaign())
+  })
+
   it('does not trust its own first marker if the store was emptied before the write arrived', async () => {
     const { server, start, within, lead } = scene()
     const [slow, b] = [start('slow'), start('b')]
