@@ -67,7 +67,8 @@ export interface NamedRow extends RowContent {
   /** @default 'time' */
   readonly exclusivity?: Exclusivity
   /**
-   * For how long the table itself will wake this row's readers when it changes. @default depends on `Notifier.arrive`
+   * For how long the table itself will wake this row's readers when it changes.
+   * @default depends on `Notifier.isReceiving`
    */
   readonly watchedForMs?: number
 }

@@ -1,7 +1,12 @@
 /**
- * Each operation of `ElectionTable` as one statement. Lists arrive as JSON, which all clients send in the same way.
- * Their rows are looked up in LATERAL subqueries, because the planner would scan a table that has grown since its last
- * ANALYZE. All times come from `clock_timestamp()`, since `now()` is the start of the transaction.
+ * The statements that decide who leads on PostgreSQL. Several processes may bid for one election at the same moment,
+ * and a request may arrive long after its sender has given up. So each operation of `ElectionTable` is one statement,
+ * which carries its own conditions. A bid, release or renewal names the token or expiry that its sender has read, and
+ * changes nothing if the row has moved on.
+ *
+ * Lists arrive as JSON, which all clients send in the same way. Their rows are looked up in LATERAL subqueries, because
+ * the planner would scan a table that has grown since its last ANALYZE. The times that are written come from
+ * `clock_timestamp()`, since `now()` is the start of the transaction.
  */
 import { BATCH_MAX } from '../database/election-table.ts'
 import { locksOf } from './locks.ts'
@@ -30,7 +35,7 @@ const DURABLY = `CASE current_setting('synchronous_commit') WHEN 'off' THEN set_
 const LAZILY = `set_config('synchronous_commit', 'off', true)`
 
 const COLUMNS = 'name, token, seen, session, holder, metadata'
-/** The columns of the named row `e` and its session `s`. */
+/** The columns of the named row `e` and its session `s`. A negative `seen` marks token mode, as `bid` explains. */
 const ROW = `e.name, e.token::text, e.session, e.holder, e.metadata, e.seen < 0 AS is_by_token,
   ${microsOf('s.expires_at')}::text AS expires_us, ${millisOf('s.lease')} AS lease_ms`
 
@@ -44,12 +49,17 @@ export function statementsFor(prefix: string, features: Features) {
   const server = features.timeline ? TIMELINE : microsOf('pg_postmaster_start_time()')
   // The table's OID is part of the identity, because restoring a dump creates new tables.
   const identity = `concat(${server}, '.', '${election}'::regclass::oid)`
+  /** True if another candidate leads in token mode and holds its lock (`locks.ts`), but nobody waits for that lock. */
   const isUnwatched = `CASE WHEN e.seen < 0 AND e.holder <> $2
     THEN (SELECT bool_and(granted AND pid <> pg_backend_pid()) ${locksOf('e.session')}) END`
   const isVacant = `NOT EXISTS (SELECT 1 FROM ${session} WHERE id = e.session)`
   const named = `SELECT e.* FROM json_array_elements_text($1::text::json) AS given (name),
     LATERAL (SELECT ${COLUMNS} FROM ${election} WHERE name = given.name LIMIT 1) e`
-  /** Locks the listed rows that meet a condition. A transaction of a former leader may hold some of them. */
+  /**
+   * Locks each listed row that still has its listed token and meets a condition, so that it stays that way until the
+   * statement has written it. A guarded transaction of a former leader may hold one of these rows for a long time.
+   * Waiting for it would hold up the rest of the list and the renewal in the same statement, so that row is skipped.
+   */
   const lockIf = (condition: string): string =>
     `LATERAL (SELECT 1 FROM ${election} e WHERE e.name = given.name AND e.token = given.token AND ${condition}
       FOR UPDATE SKIP LOCKED) locked`
@@ -67,7 +77,13 @@ FROM (
   LIMIT 1
 ) o LEFT JOIN (${rows}) e ON true LEFT JOIN ${session} s ON s.id = e.session`
 
-  /** $3: the session, $4: its last expiry, $5: its TTL in ms. */
+  /**
+   * Renews a session that has not expired, and only from the expiry that its process wrote last. If the database has
+   * lost that write, it may have lost a win too. An unconditional renewal would overwrite the older expiry by which
+   * `session-canary.ts` notices this.
+   *
+   * $3: the session, $4: its last expiry, $5: its TTL in ms.
+   */
   const renewed = `renewed AS (
   UPDATE ${session} SET expires_at = ${inMs('$5')}
   WHERE id = $3 AND ${microsOf('expires_at')} = $4::bigint AND expires_at > clock_timestamp()
@@ -78,7 +94,20 @@ FROM (
   return {
     read: view(named, 'NULL::timestamptz'),
     renew: `WITH ${renewed} ${view(named, renewedUntil)}`,
-    /** $6: the bids. */
+    /**
+     * Renews the session, takes the vacant elections among the bids, and reads the result. The bids are joined with
+     * `renewed`, which is empty if the renewal has failed, so a session never wins without a fresh lease.
+     *
+     * A bid on an existing row goes ahead only if `lockIf` has locked it. A bid with the token 0 expects no row, so it
+     * has nothing to lock, and a rival may insert that row first. The conflict clause therefore compares the tokens
+     * again. It cannot see the list of bids, only the proposed row, so the token that the bidder has read travels in
+     * `seen`.
+     *
+     * `seen` also records the mode of the win, which has no column of its own. In token mode it holds `~token`, the
+     * token with its bits inverted, which is negative even for 0. The comparison accepts both forms.
+     *
+     * The new token is the server's time, unless that clock is behind `above`. $6: the bids.
+     */
     bid: `WITH ${renewed}, won AS (
   INSERT INTO ${election} AS e (${COLUMNS})
   SELECT name, greatest(above + 1, ${NOW_US}), CASE exclusivity WHEN 'token' THEN ~token ELSE token END, $3, $2, metadata
@@ -92,11 +121,23 @@ FROM (
     /** $1: the candidate id, $2: the session, $3: its TTL in ms, $4: its lease in ms. */
     join: `INSERT INTO ${session} (candidate, id, expires_at, lease)
 VALUES ($1, $2, ${inMs('$3')}, $4::float8 * interval '1 ms') ON CONFLICT (candidate) DO NOTHING`,
-    /** $1: the session, $2: its expiry, or 0 for any. */
+    /**
+     * Deletes a session, which makes its elections vacant. A rival may find a session expired just before its renewal
+     * commits, so it passes the expiry that it has read, and a renewed session stays. The driver's own rows, whose
+     * names begin with a control character, are not announced.
+     *
+     * $1: the session, $2: its expiry, or 0 for any.
+     */
     leave: `WITH gone AS (
   DELETE FROM ${session} WHERE id = $1 AND $2::bigint IN (0, ${microsOf('expires_at')}) RETURNING id, ${LAZILY}
 ) SELECT count(${notify('token', 'id', 'name')}) FROM ${election}, gone WHERE session = id AND ascii(name) >= 32`,
-    /** $1: the session, $2: the releases. */
+    /**
+     * Frees the listed elections, with the same two checks of the token as `bid`, so a late release never frees a later
+     * win. It also frees a row that is already vacant, and inserts a missing one. That serves a candidate whose bid got
+     * no answer and may still arrive: the release raises the token, which makes that bid fail.
+     *
+     * $1: the session, $2: the releases.
+     */
     free: `INSERT INTO ${election} AS e (name, token, seen, holder)
 SELECT name, greatest(token + 1, ${NOW_US}), token, successor
 FROM ${listOf('$2', 'name text, token bigint, successor text')}
@@ -113,7 +154,13 @@ ON CONFLICT (name) DO UPDATE SET token = excluded.token`,
     publish: `UPDATE ${election} SET metadata = $4
 WHERE name = (SELECT name FROM ${election} WHERE name = $1 AND token = $2::bigint AND session = $3 FOR UPDATE SKIP LOCKED)
 RETURNING ${notify("'-'", 'session', 'name')}`,
-    /** $1: the new texts, $2: the old ones, each as an object by name. A missing row is inserted in any case. */
+    /**
+     * Replaces each text that is still the old one, which may be NULL. A missing row is inserted in any case, but that
+     * is a match only if no text was expected. `has_matched` can tell, because its subquery sees the table as it was
+     * before this statement.
+     *
+     * $1: the new texts, $2: the old ones, each as an object by name.
+     */
     swap: `INSERT INTO ${election} AS e (name, token, metadata) SELECT key, 0, value FROM json_each_text($1::text::json) ORDER BY key
 ON CONFLICT (name) DO UPDATE SET metadata = excluded.metadata WHERE e.metadata IS NOT DISTINCT FROM (SELECT $2::text::jsonb) ->> e.name
 RETURNING name, ${DURABLY},
