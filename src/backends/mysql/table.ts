@@ -143,8 +143,8 @@ export class MysqlTable implements ElectionTable {
       [byName(swaps).map(({ name, from, to }) => [name, from, to])],
       o,
     )
-    // A changed row counts twice. An inserted row counts once, but so does one that has not matched, so the total proves
-    // something only if every row has changed.
+    // A changed row counts twice. An inserted row counts once, but so does one that has not matched, so the total
+    // proves something only if every row has changed.
     return changedRows(result) === 2 * swaps.length ? swaps.map(({ name }) => name) : []
   }
 

@@ -20,7 +20,7 @@ beforeAll(async () => {
 })
 afterAll(() => server.close())
 
-/** A process without any privilege outside its database. Each `look()` is a renewal, and gives the reason for a wait. */
+/** A process with no privilege outside its database. `look()` reads the store, and gives the reason for any wait. */
 async function processIn(prefix: string, id: string) {
   const table = new MysqlTable(
     sourceOf(urlOf(server.address).replace('mandate@', 'plain@')),
