@@ -1,17 +1,17 @@
 // PM2 does this with `pm2 start worker.js -i 3`.
 import cluster from 'node:cluster'
-import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 
 cluster.setupPrimary({ exec: fileURLToPath(new URL('worker.js', import.meta.url)) })
 for (let count = 0; count < 3; count++) cluster.fork()
 
 let isStopping = false
-cluster.on('exit', async () => {
-  if (isStopping) return
-  // Without a pause, a worker that cannot start would be forked in a tight loop.
-  await sleep(2000)
+const replace = () => {
   if (!isStopping) cluster.fork()
+}
+cluster.on('exit', () => {
+  // Without a pause, a worker that cannot start would be forked in a tight loop.
+  if (!isStopping) setTimeout(replace, 2000)
 })
 
 // The workers resign only if this process outlives them.

@@ -89,7 +89,8 @@ class Retries {
     const last = this.#planned.get(name)
     clearTimeout(last?.timer)
     const delayMs = last === undefined ? RETRY_MS : Math.min(2 * last.delayMs, RETRY_MAX_MS)
-    this.#planned.set(name, { delayMs, timer: setTimeout(this.#retry, delayMs, name) })
+    const timer = setTimeout(() => this.#retry(name), delayMs)
+    this.#planned.set(name, { delayMs, timer })
     return delayMs
   }
 
