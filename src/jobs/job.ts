@@ -45,6 +45,8 @@ export class Job {
   readonly #closing = new AbortController()
   /** By tick. A call stays until its tick neither waits nor runs here. */
   readonly #calls = new Map<number, TickCall>()
+  /** Whether a call has been pending since this job's controls last changed, as they do when it is forgotten. */
+  #wasCalled = false
   #pending = NOTHING_PENDING
   #cron: { readonly timetable: Timetable; readonly work: JobWork } | undefined
   /** The call whose start is being recorded, or whose work runs. */
@@ -99,6 +101,7 @@ export class Job {
     if (this.#calls.has(plan.tick) || this.closing.aborted) return Promise.resolve(undefined)
     const call = new TickCall(plan)
     this.#calls.set(plan.tick, call)
+    this.#wasCalled = true
     this.#enqueueTick(call)
     this.advance()
     return call.result
@@ -119,6 +122,7 @@ export class Job {
   }
 
   controlsChanged(): void {
+    this.#wasCalled = this.#calls.size > 0
     this.listing.controlsChanged()
     this.runner.stopCancelled()
     this.advance()
@@ -294,10 +298,11 @@ export class Job {
     // If the lease has ended during these reads, an open run in the record may belong to a healthy successor, and
     // deciding as the holder would report it as interrupted.
     if (!leadership.isValid() || this.closing.aborted) return
-    // A job of `run()` campaigns only for a call, or to restore a lost record. So unless the record is lost, there has
-    // been a call, even if it is settled by now.
+    // A call of `run()` lists a forgotten job again, even if the reads above have settled it. But the win alone proves
+    // no call, because a replica also campaigns to restore a lost record, or to stand by for a run elsewhere.
     const isRequested =
-      (!this.isCron && !stored.isLost) || [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
+      (!this.isCron && !stored.isLost && this.#wasCalled) ||
+      [...this.#calls.values()].some(({ plan }) => plan.source !== 'cron')
     this.listing.ensure({ isRequested })
     controls.adviseIfDenied()
     const step = this.#decide(this.#facts('held'))

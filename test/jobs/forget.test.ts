@@ -161,6 +161,24 @@ describe('forget()', () => {
     expect([world.runs.length, isListed(world)]).toEqual([1, true])
   })
 
+  test.each([
+    ['ends', 40_000, () => undefined],
+    ['is killed', 10 * MINUTE_MS, (a: Replica) => a.kill()],
+  ])('is not undone by a standby without a call when a run of run() %s', async (_, workMs, end) => {
+    const world = testWorld()
+    const [a, b] = [world.start('a'), world.start('b')]
+    a.jobs.run('sync', START, a.work(workMs)).catch(() => undefined)
+    await world.pass(100)
+    await world.settle(b.jobs.run('sync', START, b.work()), 5000)
+    await world.settle(world.start('operator').jobs.forget('sync'))
+    await passUntil(world, at(0.5))
+    end(a)
+    await passUntil(world, at(2))
+    expect([minutesRun(world), isListed(world)]).toEqual([[0], false])
+    await world.settle(b.jobs.run('sync', at(2), b.work()), 100)
+    expect([minutesRun(world), isListed(world)]).toEqual([[0, 2], true])
+  })
+
   test('does not drop the tick that waits on a replica which still has the job', async () => {
     const world = testWorld()
     startSync(world, 'a', 90_000)
