@@ -27,8 +27,9 @@ export async function adviseIfParentLeads(
 }
 
 /**
- * Compares a leader with the variables that `mandate run` sets for its command. In an advisory election only peers can
- * campaign, so the command gets an error there.
+ * Compares a leader with the variables that `mandate run` sets for its command. An advisory leader has no token, so it
+ * never matches. No advice is needed there, because only peers can campaign, and so the command's own campaign fails
+ * with an error.
  */
 function isParent(leader: LeaderOf<Guarantee>): boolean {
   return (

@@ -1,12 +1,13 @@
 /**
- * One job on one replica. All replicas ask for the same ticks, and each tick must begin on only one of them. An
- * election alone cannot ensure that: A may win, run the tick and release, and B then wins and would run it again. So
- * the job's election only keeps runs from overlapping, and its *record* says which tick has begun. A winner reads that
- * record before it decides, and writes its start there before it works (`#hold`).
+ * One job on one replica. A *tick* is one time at which the job is due. All replicas ask for the same ticks, and only
+ * one of them may make a tick's first attempt, although a retry or a repeat may begin elsewhere. An election alone
+ * cannot ensure that: A may win, run the tick and release, and B then wins and would run it again. So the job's
+ * election only keeps runs from overlapping, and its *record* says which tick has begun. A winner reads that record
+ * before it decides, and writes its start there before it works (`#hold`).
  *
- * The rest of this class is the loop around `decide()`, and has only what needs I/O. After each event it gathers the
- * facts, sends the reports, sets the timer for the next read, and enters or leaves the election. README.md has an
- * overview.
+ * The rest of this class is the loop around `decide()`. After each event it gathers the facts, settles the callers'
+ * promises, sends the reports, sets the timer for the next read, and enters or leaves the election. The facts include
+ * the *controls*, which hold operators' requests such as pauses and triggers. README.md has an overview.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { OngoingFailure } from '../contract/backend.ts'
@@ -43,7 +44,7 @@ export class Job {
   readonly runner: Runner
   readonly listing: Listing
   readonly #closing = new AbortController()
-  /** By tick. A call stays until its tick neither waits nor runs here. */
+  /** The pending calls of `ask`, by tick. A call stays for as long as its tick waits or runs here. */
   readonly #calls = new Map<number, TickCall>()
   /** Whether a call has been pending since this job's controls last changed, as they do when it is forgotten. */
   #wasCalled = false
@@ -86,7 +87,8 @@ export class Job {
   /** Why the latest campaign or write has failed, unless a later one has reached the store. */
   get failure(): OngoingFailure | undefined {
     if (this.#failure === undefined) return undefined
-    // A campaign may last as long as a run, and must not keep an earlier error alive.
+    // `#failure` is cleared only when a campaign ends, which can take a whole run. But standing by or running already
+    // shows that the store answers.
     const { state } = this.deps.election
     const isAccepted = state.type === 'waiting' && state.reason !== 'connecting'
     return isAccepted || this.runner.run !== undefined ? undefined : this.#failure
@@ -96,7 +98,11 @@ export class Job {
     this.#cron = { timetable, work }
   }
 
-  /** Settles like the work if the tick runs here, and resolves with undefined otherwise. */
+  /**
+   * Settles like the tick's last attempt on this replica, and resolves with undefined if there was none or a retry has
+   * begun elsewhere. It can also reject without running the work, if the store stays unreadable until the tick is given
+   * up (`#decide`), or with an error that is not retried (`#failed`).
+   */
   ask(plan: TickPlan): Promise<unknown> {
     if (this.#calls.has(plan.tick) || this.closing.aborted) return Promise.resolve(undefined)
     const call = new TickCall(plan)
@@ -111,7 +117,8 @@ export class Job {
    * Decides anew after any event, and enters or leaves the election accordingly.
    *
    * A read is judged as of the time when it was sent. If this process is frozen while the answer waits, another replica
-   * may start the tick meanwhile. By the present time, the old answer would seem to prove that the tick was missed.
+   * may start the tick meanwhile. Compared with the current time, the old answer would seem to prove that the tick was
+   * missed.
    */
   advance(record: RecordReading = { freshness: 'remembered' }): void {
     if (this.closing.aborted) return
@@ -126,11 +133,15 @@ export class Job {
     this.listing.controlsChanged()
     this.runner.stopCancelled()
     this.advance()
-    // Another replica may have begun a triggered run already, or the store may have lost the record with a pause.
+    // Another replica may have begun a triggered run already. Or the change may be a pause that was restored after a
+    // loss of data, in which case the record may be lost too.
     if (this.#campaigning === undefined) void this.#poll(() => this.deps.record.read(this.closing))
   }
 
-  /** Reads the record together with the memos that all jobs share. */
+  /**
+   * Reads the record, and also the stored values (*memos*) that all jobs of this name share: the controls, and what an
+   * earlier `createSchedule` has recorded.
+   */
   read(): Promise<StoredJob> {
     return this.#withSharedMemos(this.deps.record.read(this.closing))
   }
@@ -250,7 +261,7 @@ export class Job {
     const options: OwnCampaignOptions = {
       signal,
       onHandoverRequest: this.runner.handOver,
-      // The next tick must not wait for a standby's poll.
+      // It does not matter who runs a tick, so after a release this replica need not wait for rivals that poll.
       [HINTS]: { takesTurns: false },
       // A new leader means that a run may have ended. If the record shows that nothing is left to do, this standby
       // leaves the election, which spares the others another round of bids.
@@ -264,7 +275,10 @@ export class Job {
     }
   }
 
-  /** A caller of `run()` gets a configuration error right away. `cron()` has no caller, so it reports and retries. */
+  /**
+   * A caller of `run()` gets any error that `retryRule` does not retry. Other errors are reported and retried, and so
+   * are all errors of `cron()`, which has no caller.
+   */
   #failed(error: unknown): void {
     const [asked] = this.#pending.asked
     if (asked !== undefined && !this.isCron && !this.deps.retryRule.retries(error)) {
@@ -289,8 +303,8 @@ export class Job {
     const { record: stored, controls } = this.deps
     const sharesRead = controls.isBeingRead
     await this.#withSharedMemos(stored.readForUpdate(this.closing))
-    // If the controls came from a shared read, that may have been sent before the win. It would then still show a
-    // trigger that the previous holder has taken since.
+    // If a read of the controls was already under way, we got its answer, although it may have been sent before the
+    // win. It could then still show a trigger that the previous holder has taken since.
     if (sharesRead && this.#nextRun()?.kind === 'trigger') await controls.refresh()
     const next = this.#nextRun()
     if (next?.kind === 'tick' && leadership.isValid() && !(await this.#claimFromOldSchedule(next.tick)))
@@ -347,15 +361,19 @@ export class Job {
       )
     } finally {
       this.#running = undefined
-      // node-cron runs its task at most once for each call of its coordinator.
+      // The tick is queued again, so that `decide()` can retry or drop it. node-cron runs its task at most once for
+      // each call, so its tick is queued only if the work never began.
       if (call !== undefined && (call.plan.source !== 'node-cron' || call.attempt === undefined))
         this.#enqueueTick(call)
-      // The caller need not wait for the release.
+      // Deciding now settles a finished call, so that `run()` returns before the election is released.
       this.advance()
     }
   }
 
-  /** It happens in the background. After a failure, the next holder of the election tries again. */
+  /**
+   * Removes finished triggers from the controls, in the background. After a failure, the next holder of the election
+   * tries again.
+   */
   #removeFinishedTriggers(): void {
     const { controls, reports } = this.deps
     const ids = finishedTriggers(this.#facts('held'))

@@ -1,8 +1,9 @@
 /**
- * Keeps a leadership by renewing its record, and ends it before a rival may take over. Rivals wait for a lease from
- * when they first see a version (`observation.ts`). The holder counts from before it sent the write that made this
- * version, so its deadline comes first, however slow the network is. The last confirmed write is its *grant*, and
- * nothing but another confirmed write moves the deadline.
+ * Keeps a leadership by renewing its record, and ends it before a rival may take over. Each write gives the record a
+ * new *version*, and a rival takes over only when a whole lease has passed since it first saw the current one
+ * (`observation.ts`). The holder counts from before it sent the write that made this version, so its deadline comes
+ * first, however slow the network is. The last confirmed write is its *grant*, and nothing but another confirmed write
+ * moves the deadline.
  *
  * A holder has at most one request in flight. A *renewal* writes the record, on condition that it still has the version
  * that the holder knows. A *check* reads it, when that version is in doubt.
@@ -27,7 +28,10 @@ import { isOwn } from './record.ts'
 import type { LeaseRecord, VersionValue } from './record.ts'
 import { first, read, roundUp, stay, stop, write } from './requests.ts'
 
-/** Starts leading after a write that was applied in time. With `mayHaveChanged`, the record may differ by now. */
+/**
+ * Starts leading after a write that was applied in time. `mayHaveChanged` says that a watch reported a record that was
+ * not ours during that write, so the new holder checks at once.
+ */
 export function lead<V extends VersionValue>(
   state: LeaseState<V>,
   grant: Grant<V>,
@@ -47,7 +51,10 @@ export function validityOf(grant: Grant<unknown>, settings: LeaseSettings): numb
   return holderValidityMs(usedMs(grant, settings), settings)
 }
 
-/** A holder uses its lease only up to the renew deadline. Rivals wait for all of it, so its work has time to stop. */
+/**
+ * A holder uses its lease only up to `renewDeadlineMs`, which defaults to the whole lease. Where it is shorter, as on
+ * Kubernetes, the difference gives the work time to stop, because rivals still wait for the whole lease.
+ */
 function usedMs({ record }: Grant<unknown>, { renewDeadlineMs }: LeaseSettings): number {
   return Math.min(record.leaseMs, renewDeadlineMs)
 }
@@ -92,12 +99,16 @@ function hinted<V extends VersionValue>(
 ): Step<V> {
   // Another holder in the record ends the leadership at once, even while a renewal hangs.
   if (seen !== undefined && !isHeld(seen.record, state, phase)) return end(state, 'revoked', seen.record)
-  // The watch also reports the holder's own renewals, often before their answers arrive.
+  // The watch also reports the holder's own renewals, often before their answers arrive. Dropping the hint is safe,
+  // because any other change makes a renewal conflict, and the holder then checks.
   if (phase.request !== null) return stay(state)
   return seen === undefined ? check(state, phase, now) : checked(state, phase, { is: 'read', ...seen }, now)
 }
 
-/** Whether the record belongs to this leadership, rather than to an earlier one of the same process. */
+/**
+ * Whether the record belongs to this leadership. False if it is missing or a rival's, and also if it is from another
+ * leadership of this process.
+ */
 function isHeld<V>(record: LeaseRecord | null, { settings }: LeaseState<V>, { grant }: Leading<V>): boolean {
   return isOwn(record, settings) && record?.transitions === grant.record.transitions
 }
@@ -201,14 +212,16 @@ function checked<V extends VersionValue>(
     return first([{ type: 'report', during: 'read', error: outcome.error }], pause(state, phase))
   }
   const { record, version } = outcome
-  // If the record has another holder or none, the leadership ends now. client-go would wait for the deadline.
+  // If the record has another holder or none, the leadership ends now. Kubernetes' own library, client-go, would wait
+  // for the deadline.
   if (!isHeld(record, state, phase)) return end(state, 'revoked', record)
   // The read gives a version to write on, but no later deadline. A new version may come from an edit, or from any of
   // the unanswered renewals, so there is no send time to count from.
   const known: Leading<V> = { ...phase, grant: { ...phase.grant, version }, request: null, uncertain: false }
   const isOutdated = state.metadata !== phase.grant.record.metadata
   if (phase.uncertain || isOutdated) return renew(state, known, now)
-  // Another version means that a tool has changed the record, or deleted the object behind it, so write it again soon.
+  // Another version means that a tool has edited the record, or deleted the Kubernetes object, whose last record the
+  // driver still reports. Either way, the holder writes it again soon.
   const soon = version === phase.grant.version ? armRenewal : armRepetition
   return stay({ ...state, phase: known }, soon(state, phase.grant, now))
 }

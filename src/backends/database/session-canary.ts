@@ -14,10 +14,13 @@ import type { JoinedSession } from './join.ts'
 import { DATA_LOSS_MARKER, TOKEN_FLOOR } from './row-names.ts'
 import type { Snapshot } from './snapshot.ts'
 
-/** On a server without an identity, the row is renewed at this interval. A failover takes longer than two intervals. */
+/**
+ * On a server without an identity, the row is renewed each time this fraction of a lease has passed, and at least every
+ * `BEAT_MAX_MS`. We assume that a failover takes longer than two such intervals.
+ */
 const BEAT_SHARE = 1 / 10
 const BEAT_MAX_MS = 1000
-/** How often `sync` tries a renewal that finds another expiry than it expected. */
+/** How many times `sync` tries a renewal that finds another expiry than it expected. */
 const ATTEMPTS_MAX = 3
 
 export interface CanaryRequest {
@@ -127,9 +130,9 @@ export class SessionCanary {
    * Sends a request that has reached the head of the queue, and examines the session's row in the answer.
    *
    * A renewal is a compare-and-set on the expiry that we wrote last, so it fails if an unanswered renewal or a rollback
-   * has left another one. The session may well be alive then. But the leader will count its lease from this request,
-   * and would outlast a row that an earlier request has written. So the renewal is repeated from the expiry that was
-   * found, and this resolves only when one has succeeded.
+   * has left another one. The session may well be alive then. But the leader counts its lease from this request, so its
+   * deadline could fall after the expiry that an earlier request wrote. So the renewal is repeated from the expiry that
+   * was found, and this resolves only when one has succeeded.
    * @throws BACKEND_UNAVAILABLE if the session has ended, or no attempt has renewed it
    */
   async sync({ names, bids, forMs, isStandby = false }: CanaryRequest, call: Call): Promise<Snapshot> {
@@ -138,8 +141,9 @@ export class SessionCanary {
       const sentAtMs = env.clock.monotonicMs()
       const earlierUnanswered = this.#unanswered
       const renewal = forMs === undefined ? undefined : { fromUs: this.#written.expiresAtUs, forMs, bids }
-      // Without an answer the call below throws, so the renewal is noted beforehand. Only the first of a series is
-      // kept, with the shortest TTL that any of them can have asked for.
+      // Without an answer the call below throws, so the renewal is noted beforehand. If several renewals in a row go
+      // unanswered, we keep the time of the first, and assume a TTL of one lease, which is the shortest that any of
+      // them can have asked for.
       if (renewal !== undefined) this.#unanswered ??= { sentAtMs, forMs: this.#leaseMs }
       const request = {
         session: this.#session,
@@ -149,8 +153,8 @@ export class SessionCanary {
       }
       const snapshot = await this.#context.sync(request, call)
       const { view } = snapshot
-      // Even this renewal can explain a new expiry without `isRenewed`, because a table may have repeated it after a
-      // conflict. But it has had its answer, so only an earlier one can still arrive.
+      // A table may resend a request after a transaction conflict, so this renewal may have taken effect although
+      // `isRenewed` is false. But it has been answered, so only an earlier one still counts as unanswered.
       const unconfirmedRenewal = this.#unanswered
       this.#unanswered = earlierUnanswered
       if (view === undefined || !this.#learn(view, { unconfirmedRenewal, askedMs: forMs })) {
@@ -160,12 +164,13 @@ export class SessionCanary {
       }
       if (view.isRenewed)
         this.#wrote({ expiresAtUs: view.candidateSession!.expiresAtUs, sentAtMs, forMs: forMs! })
-      // If this session expires during a failover, the next one of this process has to wait until it may delete the
-      // row. `leases` learns of each expiry now, so that it need not watch the row for another lease then. An expiry
-      // whose answer was lost has not been seen, and does cost that lease.
+      // If this session expires during a failover, this process must delete its row before it opens another session.
+      // After a change of the server's clock, `leases.ts` allows that only a lease after it first saw the row's expiry,
+      // so we report each expiry now. An expiry whose answer was lost cannot be reported, and does cost that lease.
       //
-      // A standby's renewal is left out, because its row stays unchanged for longer than a lease. On MongoDB a bid does
-      // not renew it either. After a lost reply to a bid, another candidate id on the same backend would otherwise take
+      // A standby's renewal is left out, because its row stays unchanged for longer than a lease. On MongoDB, the
+      // renewal follows a bid as a separate request, which is not sent if the bid's reply is lost. That bid may still
+      // have won. If we had reported the standby's expiry, another candidate id on the same backend would then take
       // this living session for a leader that has been silent for a lease.
       if (view.isRenewed && forMs === this.#leaseMs) leases.saw(view.candidateSession!)
       await dataLoss.warnOthers(table, call)
@@ -220,7 +225,8 @@ export class SessionCanary {
 export function examine(view: View, nowMs: number, expected: Expected): Finding {
   const { id, leaseMs, scope, written, unanswered } = expected
   const { candidateSession } = view
-  // Behind routers, each answer may come from another clock, so its time cannot show that the session has expired.
+  // Each of MongoDB's routers has its own clock (`clockId` is null). Any of them may have sent this answer, so its time
+  // cannot show that the session has expired.
   const nowUs = view.clockId === null ? -Infinity : view.nowUs
   const ageMs = nowMs - written.sentAtMs
   const isPresent = candidateSession?.id === id

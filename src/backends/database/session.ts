@@ -6,11 +6,11 @@
  * therefore also rereads elections: some in turn, and all of them after a sign of data loss.
  *
  * A session that neither holds an election nor bids for one is a *standby*. It is renewed for three leases at a time,
- * which saves writes. Besides `renew`, two other kinds of request can renew the row, although they extend no deadline:
- * the reads and bids of campaigns (`#sync`), and extra renewals, which follow a notification or a timer, the *beat*
- * (`#scheduleBeat`). Every renewal goes through `session-canary.ts`, which checks the row in its answer.
+ * which saves writes. Besides `renew`, campaigns can renew the row with their reads and bids (`#sync`). So can a
+ * notification, and a timer called the *beat* (`#scheduleBeat`). But only `renew` extends a deadline. Every renewal
+ * goes through `session-canary.ts`, which checks the row in its answer.
  *
- * The rest is fairness rather than safety. After a release the session *yields*, so that others get a turn (`acquire`).
+ * After a release the session *yields*, so that others get a turn (`acquire`). That serves fairness, not safety.
  */
 import type { Cancellable, Metadata, SessionTicket } from '../../contract/backend.ts'
 import type { Claim, SessionDriver, SessionEvents } from '../../runtime/session/store-driver.ts'
@@ -70,7 +70,7 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   readonly #exchanges: Batch<Exchange, Snapshot>
   readonly #releases: Batch<Release, Set<string>>
   readonly #campaigns = new Map<string, Campaign>()
-  /** By election: when this session released it, and for how long standbys that poll go first. */
+  /** By election: when this session released it, and for how long rivals that poll go first. */
   readonly #yields = new Map<string, { readonly atMs: number; readonly forPollsMs: number }>()
   readonly #askedToResign = new WeakSet<Campaign>()
   readonly #unlisten: () => void
@@ -117,8 +117,8 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
 
   /**
    * If this session has just released the election, it yields in two steps. It first lets `YIELD_MS` pass, in which
-   * standbys that get a notification can bid. Standbys that poll need longer (`#headStartMs`), but the campaign waits
-   * for them only if it finds one. An urgent claim skips both steps.
+   * waiting rivals that get a notification can bid. Rivals that poll need longer (`#headStartMs`), but the campaign
+   * waits for them only if it finds one. If other work is waiting for this claim (`isUrgent`), it skips both steps.
    */
   async acquire(claim: Claim): Promise<bigint> {
     const { clock } = this.#context.env
@@ -207,8 +207,9 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * How long standbys that poll get to notice a release. Unless it was asked to resign, a process waits no longer than
-   * it has led, and not at all for a job.
+   * The extra time, after `YIELD_MS`, that polling rivals get to notice a release. They need none while notifications
+   * arrive. After a request to resign, they get a whole poll interval. Otherwise they get at most that, and only until
+   * we have waited for as long as we led, or nothing if the claim does not take turns, as with a job.
    */
   #headStartMs(campaign: Campaign, ledMs: number): number {
     const { notifier, pollMs } = this.#context
@@ -218,8 +219,9 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * Sends a batch of the campaigns' reads and bids. A table that takes bids separately gets them outside the session's
-   * queue, so that a batch that hangs does not hold up the renewals. A second request then renews and reads their rows.
+   * Sends a batch of the campaigns' reads and bids. For a table with its own `bid`, which is MongoDB's, renewals have a
+   * separate queue (`sessionQueue`), so that bids that hang do not hold them up. The bids are then sent first, and a
+   * second request in that separate queue renews the session and reads their rows.
    */
   async #send(exchanges: readonly Exchange[], call: Call): Promise<Snapshot> {
     const { table, sessionQueue } = this.#context
@@ -231,9 +233,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
   }
 
   /**
-   * Decides whether a request of the campaigns also renews the session. It has to if it may reveal a win, be it that of
-   * its own bid or of an earlier one. A standby's row may have been unchanged for a while, and rivals take a leader for
-   * dead once its row has been unchanged for a lease (`leases.ts`), which could be before the winner's deadline.
+   * Decides whether a request of the campaigns also renews the session. It must if its answer may show that this or an
+   * earlier bid has won. Rivals may delete a leader's session once they have seen its row unchanged for a lease
+   * (`leases.ts`), and a standby's row may be that old already. Without a renewal, they could take over before the
+   * winner's deadline.
    *
    * Otherwise a standby renews with a read to save a request, and a leader only if its last renewal got no answer or
    * has run out.
@@ -307,7 +310,10 @@ export class DatabaseSession implements SessionDriver, CampaignSession {
     })
   }
 
-  /** In token mode, this lock lets rivals detect the death of the process. Simultaneous campaigns share a request. */
+  /**
+   * With `exclusivity: 'token'`, this lock lets rivals detect the death of the process. Simultaneous campaigns share a
+   * request.
+   */
   #takeLivenessLock(): Promise<void> {
     const { queue, table } = this.#context
     this.#livenessLock ??= queue
