@@ -42,15 +42,18 @@ async function processIn(prefix: string, id: string) {
     await tracker.warnOthers(table, call)
     return tracker.workFromMs(LEASE_MS) > clock.monotonicMs() ? tracker.explain(LEASE_MS) : undefined
   }
-  return { look, identity: async () => (await view()).identity }
+  return { look, view }
 }
 
 it('nobody waits after a carry, neither a running process nor a new one', async () => {
   const running = await processIn('carry', 'running')
-  const before = await running.identity()
+  const before = (await running.view()).identity!
   expect(await running.look()).toBeUndefined()
   await server.age()
-  expect(await running.identity()).not.toBe(before)
+  const { identity, continues } = await running.view()
+  expect(identity).not.toBe(before)
+  const secondBeforeTheStart = before.replace(/\d+$/, (start) => String(Number(start) - 1))
+  expect([before, secondBeforeTheStart].map(continues!)).toEqual([true, false])
   expect(await running.look()).toBeUndefined()
   await server.age()
   expect(await (await processIn('carry', 'new')).look()).toBeUndefined()
