@@ -21,10 +21,9 @@ it('a former primary takes no renewal, win or memo, even from a user who is exem
   const [expiry, operator] = [await a.expiry(), await server.client()]
   const bid = { name: 'job', token: 0n, above: 0n, metadata: '{}', exclusivity: 'time' } as const
   await operator.query('SET GLOBAL read_only = 1')
-  await Promise.allSettled([
-    a.renew(expiry, [bid]),
-    table.swap([{ name: 'memo', from: null, to: 'one' }], call),
-  ])
+  // One after the other, because a refusal drops the connection, on which the second write could still arrive later.
+  await a.renew(expiry, [bid]).catch(() => undefined)
+  await table.swap([{ name: 'memo', from: null, to: 'one' }], call).catch(() => undefined)
   await operator.query('SET GLOBAL read_only = 0')
   expect(await a.view(['job', 'memo'])).toMatchObject({ candidateSession: { expiresAtUs: expiry }, rows: [] })
 })
