@@ -16,17 +16,24 @@ playEarlierRecord(scene, async ({ server, prefix }, untilUs, formerServer) => {
     quiet_until = '1970-01-01' + INTERVAL ${untilUs} MICROSECOND`)
 })
 
-it('a former primary takes no renewal, win or memo, even from a user who is exempt from read_only', async () => {
-  const { server, table, a } = await scene()
-  const [expiry, operator] = [await a.expiry(), await server.client()]
-  const bid = { name: 'job', token: 0n, above: 0n, metadata: '{}', exclusivity: 'time' } as const
-  await operator.query('SET GLOBAL read_only = 1')
-  // One after the other, because a refusal drops the connection, on which the second write could still arrive later.
-  await a.renew(expiry, [bid]).catch(() => undefined)
-  await table.swap([{ name: 'memo', from: null, to: 'one' }], call).catch(() => undefined)
-  await operator.query('SET GLOBAL read_only = 0')
-  expect(await a.view(['job', 'memo'])).toMatchObject({ candidateSession: { expiresAtUs: expiry }, rows: [] })
-})
+// Each write needs a connection from before the demotion, and the first refusal drops that.
+it.each(['bid', 'memo'])(
+  'a former primary takes no renewal, win or memo, even from a user who is exempt from read_only: %s',
+  async (write) => {
+    const { server, table, a } = await scene()
+    const [expiry, operator] = [await a.expiry(), await server.client()]
+    const bid = { name: 'job', token: 0n, above: 0n, metadata: '{}', exclusivity: 'time' } as const
+    await operator.query('SET GLOBAL read_only = 1')
+    const writing =
+      write === 'bid' ? a.renew(expiry, [bid]) : table.swap([{ name: 'memo', from: null, to: 'one' }], call)
+    await writing.catch(() => undefined)
+    await operator.query('SET GLOBAL read_only = 0')
+    expect(await a.view(['job', 'memo'])).toMatchObject({
+      candidateSession: { expiresAtUs: expiry },
+      rows: [],
+    })
+  },
+)
 
 it('a former primary gives away no vacant election, and changes no other row or session', async () => {
   const { server, table, a, b } = await scene()
