@@ -32,7 +32,7 @@ const RECONNECT_MAX_MS = 4000
 export const STABLE_AFTER_MS = 60_000
 
 /** The longest delay that a timer supports. */
-const DRAIN_MAX_MS = 2 ** 31 - 1
+export const DRAIN_MAX_MS = 2 ** 31 - 1
 
 /** Runs while this candidate leads. Must stop when `leadership.signal` aborts. */
 export type Work<T, G extends Guarantee = 'linearizable'> = (

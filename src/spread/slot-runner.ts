@@ -1,3 +1,4 @@
+import { DRAIN_MAX_MS } from '../election/lead.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { onAbort } from '../waiting/abort.ts'
 import { electionOf } from './context.ts'
@@ -6,8 +7,8 @@ import type { KeyRunner } from './key-runner.ts'
 import { TaskSet } from './task-set.ts'
 import type { Stop } from './task-set.ts'
 
-/** Each key has its own drain limit, so the slot needs none. This is the longest delay that a timer supports. */
-const UNLIMITED_MS = 2 ** 31 - 1
+/** Each key has its own drain limit, so the slot needs none. */
+const UNLIMITED_MS = DRAIN_MAX_MS
 
 /** Campaigns for the slots of this replica, and runs the keys of those that it wins. All safety comes from these elections. */
 export class SlotRunner {
