@@ -82,6 +82,8 @@ export class DatabaseContext implements Database {
   async sync(request: SyncRequest, call: Call): Promise<Snapshot> {
     const { dataLoss, leases } = this
     const view = await this.table.sync({ ...request, names: [...new Set(request.names)] }, call)
+    if (view !== undefined && request.session !== undefined)
+      await dataLoss.askIfRestarted(view, this.table, call)
     // After a timeout, newer answers may have overtaken this one.
     call.signal.throwIfAborted()
     if (view === undefined) return new Snapshot(view)

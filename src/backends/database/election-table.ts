@@ -123,11 +123,6 @@ export interface View {
   /** Changes whenever the server may have lost writes by a restart or a failover. Null if it offers no such value. */
   readonly identity: string | null
   /**
-   * For an identity that also changes while the server keeps running. Returns true only if `earlier` is certainly an
-   * identity that this very server has had since it last started.
-   */
-  readonly continues?: (earlier: string) => boolean
-  /**
    * For a store that keeps its identity through a failover: names the machine whose clock gave `nowUs`. Null behind
    * routers, where each request may get its time from another clock, so that a renewal must not depend on it.
    */
@@ -189,6 +184,11 @@ export interface ElectionTable {
   join(session: NewSession, o: Call): Promise<void>
   /** Renews, bids and reads, in this order. It need not be atomic. Undefined: the store is missing. */
   sync(request: SyncRequest, o: Call): Promise<View | undefined>
+  /**
+   * For an identity that also changes while the server keeps running. Resolves with a test that passes only if the
+   * server has certainly had both `identity` and `earlier` since it last started.
+   */
+  continuationOf?(identity: string, o: Call): Promise<(earlier: string) => boolean>
   /**
    * For a table that can send several requests at a time. It gets its bids here instead of in `sync`, and renewals pass
    * all other writes.

@@ -21,33 +21,19 @@ interface Run {
   readonly last: number
 }
 
-export class ServerRun {
-  readonly #sql: Pick<SqlRequests, 'unlessRefused'>
-  #askedFor: string | undefined
-  #run: Run | undefined
-
-  constructor(sql: Pick<SqlRequests, 'unlessRefused'>) {
-    this.#sql = sql
-  }
-
-  /** Returns `View.continues` for this identity. The server is asked only once for each, even if that fails. */
-  async continuationOf(identity: string, o: Call): Promise<(earlier: string) => boolean> {
-    if (identity !== this.#askedFor) {
-      this.#askedFor = identity
-      this.#run = await this.#read(o)
-    }
-    const run = this.#run
-    // The answer may come from another server or run than `identity` did, so both identities have to be part of it.
-    return (earlier) => run !== undefined && isPartOf(run, identity) && isPartOf(run, earlier)
-  }
-
-  async #read(o: Call): Promise<Run | undefined> {
-    const [row] = (await this.#sql.unlessRefused(UPTIME, o)) ?? []
-    if (row === undefined) return undefined
-    const { server, second } = partsOf(String(row['server_identity']))
-    const first = Math.floor(Number(row['now_us']) / 1_000_000) - Number(row['uptime_s'])
-    return { server, first, last: second }
-  }
+/** Implements `ElectionTable.continuationOf`. */
+export async function continuationOf(
+  identity: string,
+  sql: Pick<SqlRequests, 'unlessRefused'>,
+  o: Call,
+): Promise<(earlier: string) => boolean> {
+  const [row] = (await sql.unlessRefused(UPTIME, o)) ?? []
+  if (row === undefined) return () => false
+  const { server, second } = partsOf(String(row['server_identity']))
+  const first = Math.floor(Number(row['now_us']) / 1_000_000) - Number(row['uptime_s'])
+  const run = { server, first, last: second }
+  // The answer may come from another server or run than `identity` did, so both identities have to be part of it.
+  return (earlier) => isPartOf(run, identity) && isPartOf(run, earlier)
 }
 
 function isPartOf(run: Run, identity: string): boolean {

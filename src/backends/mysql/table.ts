@@ -22,7 +22,7 @@ import { LockNotifier } from './lock-notifier.ts'
 import type { Connection, ConnectionSource } from './clients.ts'
 import { MYSQL } from './error-codes.ts'
 import { THEN, withValues } from './query.ts'
-import { ServerRun } from './server-run.ts'
+import { continuationOf } from './server-run.ts'
 import { MysqlSetup } from './setup.ts'
 import { remedyFor, statementsFor, type Statements } from './statements.ts'
 
@@ -41,7 +41,6 @@ export class MysqlTable implements ElectionTable {
   readonly #link: Link<Connection>
   readonly #sql: SqlRequests
   readonly #setup: MysqlSetup
-  readonly #serverRun: ServerRun
   readonly #lockNotifier: LockNotifier
   /** The rows of failed writes. A transaction may be holding one, and waiting for it again would delay the renewals. */
   readonly #suspects = new Set<string>()
@@ -57,7 +56,6 @@ export class MysqlTable implements ElectionTable {
     this.#link = new Link({ ...o, clock: o.env.clock, open: source.connect, hint: source.hint })
     this.#sql = new SqlRequests({ ...o, link: this.#link, server: MYSQL, remedy: remedyFor(prefix) })
     this.#setup = new MysqlSetup(this.#sql, o.env, prefix)
-    this.#serverRun = new ServerRun(this.#sql)
     this.#lockNotifier = new LockNotifier(this.#link, source, prefix, o)
   }
 
@@ -100,9 +98,11 @@ export class MysqlTable implements ElectionTable {
     // An observer may have started before the tables existed.
     await this.#setup.inspect(o)
     if (this.#isDemoted(isTrue(rows[0]?.['is_writable']))) await this.#abandon(o)
-    // Only sessions compare identities.
-    if (session === undefined || view.identity === null) return { ...view, isRenewed }
-    return { ...view, isRenewed, continues: await this.#serverRun.continuationOf(view.identity, o) }
+    return { ...view, isRenewed }
+  }
+
+  continuationOf(identity: string, o: Call): Promise<(earlier: string) => boolean> {
+    return continuationOf(identity, this.#sql, o)
   }
 
   async leave({ id, expiresAtUs = 0 }: EndingSession, o: Call): Promise<void> {
