@@ -227,7 +227,16 @@ export function textOfError(thrown: unknown): string | undefined {
   return isError(thrown) ? thrown.name : undefined
 }
 
+/** Never throws, because its callers are already handling a failure. */
 export function messageOf(thrown: unknown): string {
+  try {
+    return describe(thrown)
+  } catch {
+    return 'a value that cannot be printed'
+  }
+}
+
+function describe(thrown: unknown): string {
   const text = textOfError(thrown)
   if (text !== undefined) return text
   const isPlain =

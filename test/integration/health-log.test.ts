@@ -117,6 +117,27 @@ describe('the log of an unhealthy candidate', () => {
     expect(lines[9]).toBe('info: is healthy now')
   })
 
+  it('hides a password in a cause', async () => {
+    const { lines, goesOnWith } = replica(election, 'refused')
+    await goesOnWith('cannot reach postgres://app:hunter2@db/shop')
+    expect(lines).toEqual([expect.stringContaining('cannot reach postgres://')])
+    expect(lines[0]).not.toContain('hunter2')
+  })
+
+  it('does not keep a leader from stepping down if the cause cannot be printed', async () => {
+    const clock = manualClock()
+    let isBroken = false
+    const health = () => (isBroken ? Promise.reject([Object.create(null)]) : undefined)
+    const backend = memory({ clock, onBackgroundFailure: () => undefined })
+    const leader = createElection({ name: 'billing', backend, candidate: { health } })
+    await Promise.all([leader.start(), clock.advanceAsync(10_000)])
+    expect(leader.isLeader).toBe(true)
+    isBroken = true
+    await clock.advanceAsync(60_000)
+    expect(leader.isLeader).toBe(false)
+    await Promise.all([leader.close(), clock.advanceAsync(10_000)])
+  })
+
   it('goes on if the logger throws', async () => {
     const { lines, failures, goesOnWith } = replica(election, 'refused', () => {
       throw new Error('the log is full')
