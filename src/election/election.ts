@@ -122,7 +122,7 @@ class CandidateElection<G extends Guarantee> implements Election<G>, CampaignCon
   }
 
   get leader(): LeaderOf<G> | undefined {
-    if (this.#isLooping && this.#background === undefined && !this.isLeader)
+    if (this.#isLooping && this.#background === undefined && this.entry?.leadership === undefined)
       this.settings.advise(
         'under lead(), election.leader is undefined on a standby: use start() or current()',
       )

@@ -396,6 +396,17 @@ describe('what lead() reports', () => {
     expect(warnings.filter((line) => line.includes('start() or current()'))).toHaveLength(1)
   })
 
+  it('no such advice to work that reads election.leader while it stops', async () => {
+    const { election, clock, win, warnings } = scripted()
+    const stop = new AbortController()
+    const leading = election.lead(({ lost }) => lost.then(() => election.leader), { signal: stop.signal })
+    await win(1n)
+    stop.abort()
+    await clock.advanceAsync(10)
+    await leading
+    expect(warnings).toEqual([])
+  })
+
   it('no such advice under start()', async () => {
     const { election, clock, warnings } = scripted()
     void election.start()
