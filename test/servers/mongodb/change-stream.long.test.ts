@@ -13,7 +13,7 @@ type Follow = (
   handle: (change: ChangeStreamInsertDocument) => unknown,
 ) => Promise<void>
 
-it('loses no change in a handover before the first one, or on a replica that begins in an outage', async () => {
+it('loses no change through an early handover, an outage at its start and a dropped collection', async () => {
   const page = 'backends/mongodb'
   const { follow } = await documentedExample<{ follow: Follow }>(page, '## Consuming a change stream')
   const server = await MongoServers.replicaSet(1)
@@ -38,7 +38,11 @@ it('loses no change in a handover before the first one, or on a replica that beg
     await election.start({
       endless: true,
       onElected: (leadership) =>
-        follow(client, leadership, ({ fullDocument }) => handled.push(fullDocument['number'])),
+        follow(
+          client,
+          leadership,
+          ({ fullDocument }) => fullDocument && handled.push(fullDocument['number']),
+        ),
     })
     return { failures, stop }
   }
@@ -61,4 +65,13 @@ it('loses no change in a handover before the first one, or on a replica that beg
   await order(3)
   await startReplica()
   await expect.poll(() => handled).toEqual([1, 2, 3])
+
+  // The position follows the oplog while the collection is quiet, or it would expire.
+  const positions = new Set<string>()
+  const countPositions = async () => positions.add(JSON.stringify(await position())).size
+  await expect.poll(countPositions).toBeGreaterThan(2)
+
+  await writer.db().collection('orders').drop()
+  await order(4)
+  await expect.poll(() => handled).toEqual([1, 2, 3, 4])
 })
