@@ -9,9 +9,9 @@ export async function aCutOffLeaderStopsBeforeItsSuccessorStarts(): Promise<void
   const start = (id: string) => {
     const backend = memory({ space, candidateId: id, onBackgroundFailure: () => undefined })
     const election = createElection({ name: 'billing', backend })
-    const leading = election.lead(async ({ signal, token }) => {
+    const leading = election.lead(async ({ lost, token }) => {
       told.push(`${id} starts with ${token}`)
-      await new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }))
+      await lost
       told.push(`${id} stops`)
     })
     return { backend, election, leading }
