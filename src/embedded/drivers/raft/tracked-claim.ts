@@ -1,5 +1,6 @@
 /** The state of one claim of a session, and the meaning of the log's events for its owner. */
 import { MandateError } from '../../../errors.ts'
+import { AWAITS_EXPIRY } from '../../protocols/registry/registry.ts'
 import type { FreedReason, RequestResult } from '../../protocols/registry/types.ts'
 import type { LossReason } from '../../../contract/backend.ts'
 import type { Claim } from '../../../runtime/session/store-driver.ts'
@@ -26,9 +27,14 @@ export const lossReasons = {
   closed: 'revoked',
 } as const satisfies Record<FreedReason, LossReason>
 
+type Refusal = Extract<RequestResult, { is: 'refused' }>
+
+/** Whether the candidate should campaign again. The format of the log has no code for that, only a fixed text. */
+export const isAwaitingExpiry = ({ message }: Refusal): boolean => message === AWAITS_EXPIRY
+
 export function refusal(
   { election, exclusivity }: Claim,
-  { code, message, expected }: Extract<RequestResult, { is: 'refused' }>,
+  { code, message, expected }: Refusal,
 ): MandateError {
   if (code !== 'INVALID_OPTIONS') return new MandateError(code, message, { id: election })
   return new MandateError(code, message, {
