@@ -1,6 +1,5 @@
-import { messageOf } from '../errors.ts'
 import { excerpt } from '../input/control-characters.ts'
-import { hideSecrets } from '../input/secrets.ts'
+import { redactedMessage } from '../input/redact.ts'
 import type { Soundness } from './hysteresis.ts'
 
 /** The most causes that are logged until the candidate recovers. A message with a timestamp is new each time. */
@@ -45,7 +44,7 @@ export class HealthLog {
   }
 
   #failed(error: unknown, wasUnhealthy: boolean): void {
-    const cause = excerpt(hideSecrets(messageOf(error)), CAUSE_LENGTH_MAX)
+    const cause = excerpt(redactedMessage(error), CAUSE_LENGTH_MAX)
     if (this.#causes.has(cause) || this.#causes.size === CAUSES_MAX) return
     const isLast = this.#causes.add(cause).size === CAUSES_MAX
     const note = isLast ? ' (further causes are not logged)' : ''

@@ -1,5 +1,5 @@
 import type { OngoingFailure } from '../contract/backend.ts'
-import { messageOf } from '../errors.ts'
+import { withError } from '../input/redact.ts'
 
 /**
  * Whether this replica can run its jobs. It is `connecting` until the store has answered, and `failing` while the store
@@ -14,8 +14,9 @@ export type JobsState = {
   | { readonly type: 'connecting' | 'ready' | 'closed' }
   | {
       readonly type: 'failing'
-      /** The message of `error`, which survives `JSON.stringify`. */
+      /** The message of `error`, without secrets. */
       readonly message: string
+      /** The original error. It may hold secrets, so `JSON.stringify` and `console.log` leave it out. */
       readonly error: unknown
     }
 )
@@ -32,11 +33,5 @@ export function stateOf(
 ): JobsState {
   const [oldest] = failures.filter((failure) => failure !== undefined).toSorted((a, b) => a.since - b.since)
   if (oldest === undefined || phase.type === 'closed') return { ...phase, running }
-  return {
-    type: 'failing',
-    since: oldest.since,
-    running,
-    message: messageOf(oldest.error),
-    error: oldest.error,
-  }
+  return withError({ type: 'failing', since: oldest.since, running }, oldest.error)
 }

@@ -111,3 +111,16 @@ it('falls back to a warning if the logger throws', () => {
   new FailureLog(manualClock(), { warn: fail }).add({ during: 'renewal', error: new Error('no answer') })
   expect(emitted).toHaveBeenCalledWith('renewal: no answer', { type: 'MandateWarning' })
 })
+
+it('redacts the message and the stacks of an error and its cause', () => {
+  const cause = Object.assign(new Error('Command failed: set -e\nbackup -pHunter2\nno space'), {
+    cmd: 'set -e\nbackup -pHunter2',
+  })
+  const error = new Error('cannot reach amqp://feed:Hunter2@broker', { cause })
+  warn({ during: "key 'https://api?api_key=Hunter2'", error, fromCallback: true })
+  expect(JSON.stringify(emitted.mock.calls)).not.toContain('Hunter2')
+  expect(emitted).toHaveBeenCalledWith(expect.stringContaining('amqp://feed:***@broker'), {
+    type: 'MandateWarning',
+    detail: expect.stringContaining('Command failed: set ***\n    no space\n    at '),
+  })
+})

@@ -10,7 +10,7 @@ import { MandateError } from '../../errors.ts'
 import { printable, printableJson } from '../../input/control-characters.ts'
 import { resetLastStat } from '../../system/files/stat-workaround.ts'
 import { stderrQueue, stdoutQueue } from './log-queue.ts'
-import { hideSecrets } from '../../input/secrets.ts'
+import { redact } from '../../input/redact.ts'
 
 /** A log that nobody reads must not block a leader indefinitely. */
 const LOG_TIMEOUT_MS = 2000
@@ -84,7 +84,7 @@ function hasReader(descriptor: number): boolean {
 export const printError = (text: string): void => void printLine(2, text)
 
 /** Prints one line to stderr. Secrets and control characters are masked, because it may quote other programs. */
-export const printNotice = (text: string): void => printError(`mandate: ${printable(hideSecrets(text))}`)
+export const printNotice = (text: string): void => printError(`mandate: ${printable(redact(text))}`)
 
 export const print = (text: string): 'written' | 'closed' => printLine(1, text)
 
