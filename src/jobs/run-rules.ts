@@ -21,8 +21,6 @@ export type RunState = 'new' | 'running' | 'false-start' | 'retry' | 'repeat' | 
 
 /** A job that kills its process must not take down one replica after another. */
 const INTERRUPTIONS_MAX = 3
-/** A trigger has no deadline, and must not hold up the ticks if this replica cannot mark it as taken. */
-const TRIGGER_FALSE_STARTS_MAX = 5
 const RETRY_FIRST_MS = 5000
 const RETRY_MAX_MS = 900_000
 /** The cause of a failure may lie in its replica, so the others get to try first. */
@@ -106,9 +104,8 @@ function retriesEndAt({ timetable }: Facts, { kind, tick }: RunId): number {
 }
 
 function isFalseStart({ record, pending }: Facts, { kind, tick }: RunId): boolean {
-  const own = pending.falseStarts.filter((each) => each.kind === kind && each.tick === tick)
-  if (kind === 'trigger' && own.length > TRIGGER_FALSE_STARTS_MAX) return false
-  return own.some(({ token }) => token === runIn(record, kind).token)
+  const { token } = runIn(record, kind)
+  return pending.falseStarts.some((each) => each.kind === kind && each.tick === tick && each.token === token)
 }
 
 /** Unless it has asked for a tick, a job of `cron()` continues with the recorded one until the next is due. */
@@ -123,8 +120,8 @@ function nextTick(facts: Facts): number | undefined {
 
 /**
  * An operator's request stays in the controls while it runs, so being there does not show that it is still waiting. It
- * waits only if its id is after that of the recorded run, and nobody has marked it as taken. Waiting requests begin in
- * the order of their ids. A new one ends the retries of the one before, but has to wait for its false start.
+ * waits only if its id is after that of the recorded run. Waiting requests begin in the order of their ids. A new one
+ * ends the retries of the one before, but has to wait for its false start.
  *
  * The recorded run stays in the record until the next trigger, so a deploy that turns on `repeat` could revive one that
  * was interrupted long ago. It is therefore continued only while something still asks for it: its request, a planned

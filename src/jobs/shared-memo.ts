@@ -1,18 +1,11 @@
-import { HINTS } from '../election/campaign.ts'
+import type { Cancellable } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
 import { settledOrAborted } from '../waiting/abort.ts'
 import { deferred, type Deferred } from '../waiting/deferred.ts'
 import { holdElection } from './hold-election.ts'
 import { coalesced, writeMemo, type MemoBackend } from './memos.ts'
 
-export interface UpdateOptions {
-  readonly signal?: AbortSignal | undefined
-  /** Work is waiting for the change, so this process does not let others go first. */
-  readonly isUrgent?: boolean
-}
-
 interface Update<Change> {
-  readonly isUrgent: boolean
   readonly change: Change
   readonly written: Deferred<string>
 }
@@ -39,8 +32,8 @@ export class SharedMemo<Change> {
   readonly read: () => Promise<string | null> = coalesced(() => this.#read())
 
   /** Resolves with the text that was written. */
-  async update(change: Change, { signal, isUrgent = false }: UpdateOptions = {}): Promise<string> {
-    const update = { change, isUrgent, written: deferred<string>() }
+  async update(change: Change, { signal }: Cancellable = {}): Promise<string> {
+    const update = { change, written: deferred<string>() }
     this.#waiting.add(update)
     if (!this.#isWriting) void this.#writeAll()
     try {
@@ -62,9 +55,8 @@ export class SharedMemo<Change> {
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#waiting.size > 0) {
-      const options = { [HINTS]: { isUrgent: [...this.#waiting].some(({ isUrgent }) => isUrgent) } }
       try {
-        await holdElection(this.#backend, this.#election, options, ({ token }) => this.#write(token))
+        await holdElection(this.#backend, this.#election, {}, ({ token }) => this.#write(token))
       } catch (error) {
         for (const { written } of this.#waiting) written.reject(error)
         this.#waiting.clear()
