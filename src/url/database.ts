@@ -32,7 +32,8 @@ export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
     schemes: ['postgres', 'postgresql'],
     create: async (options) => (await import('../backends/postgres.ts')).postgres(options),
     doctor: {
-      facts: async ({ url }) => (await import('../backends/postgres/facts.ts')).postgresFacts(url),
+      facts: async ({ url, prefix }) =>
+        (await import('../backends/postgres/facts.ts')).postgresFacts(url, prefix),
       tooOld: { versions: /^(9|1[0-2])\./, fix: 'upgrade to 13 or later' },
     },
   }),

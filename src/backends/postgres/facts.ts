@@ -1,6 +1,7 @@
 import type { StoreFacts } from '../../contract/store-facts.ts'
 import { pgOptions } from '../database/client-tls.ts'
 import { loadPg } from './load-client.ts'
+import { schemaFor } from './schema.ts'
 
 /** The server does not apply a connection limit to superusers. */
 const FACTS = `SELECT current_setting('server_version') AS version, extract(epoch FROM clock_timestamp()) * 1000 AS ms,
@@ -10,7 +11,7 @@ FROM pg_roles WHERE rolname = session_user`
 
 type FactsRow = NonNullable<StoreFacts['connections']> & { readonly version: string; readonly ms: string }
 
-export async function postgresFacts(url: string): Promise<StoreFacts> {
+export async function postgresFacts(url: string, prefix = 'mandate'): Promise<StoreFacts> {
   const { default: pg } = await loadPg()
   const client = new pg.Client({ ...pgOptions(url), connectionTimeoutMillis: 3000 })
   client.on('error', () => undefined)
@@ -18,8 +19,20 @@ export async function postgresFacts(url: string): Promise<StoreFacts> {
   try {
     const [row] = (await client.query(FACTS)).rows as [FactsRow]
     const { version, ms, login, open, limit } = row
-    return { version, wallMs: Number(ms), connections: { login, open, limit } }
+    const sets = (await client.query<{ schema: string }>(schemaFor(prefix).sets)).rows.map(
+      ({ schema }) => schema,
+    )
+    const problems = sets.length > 1 ? [severalSets(sets, prefix)] : []
+    return { version, wallMs: Number(ms), connections: { login, open, limit }, problems }
   } finally {
     await client.end()
+  }
+}
+
+function severalSets(schemas: readonly string[], prefix: string) {
+  return {
+    name: 'tables',
+    found: `the schemas ${schemas.join(', ')} each have their own tables and leaders, and only the search_path chooses between them`,
+    fix: `to stay in ${schemas[0]}, set the prefix ${schemas[0]}.${prefix}. To join them, stop all replicas first, and give them all the same schema in their prefix`,
   }
 }

@@ -171,21 +171,6 @@ describe('postgres()', () => {
     await database.end()
   })
 
-  it('reports tables of the same name that another search_path finds', async () => {
-    await server.run(`CREATE SCHEMA blue; ${postgresSchema('blue.twice')}`)
-    const toldBy = async (prefix: string): Promise<readonly string[]> => {
-      const reported: string[] = []
-      const onBackgroundFailure = ({ error }: { readonly error: unknown }) =>
-        void reported.push(String(error))
-      const election = candidate({ database: server.url, prefix, onBackgroundFailure })
-      await election.campaign()
-      await election.close()
-      return reported
-    }
-    expect(await toldBy('twice')).toEqual([expect.stringMatching(/tables in blue .* prefix=public\.twice$/)])
-    expect(await toldBy('blue.twice')).toEqual([])
-  })
-
   it('shows the schema to a role that may not create tables, and works once they exist', async () => {
     await server.run('CREATE ROLE app LOGIN')
     await server.run('REVOKE CREATE ON SCHEMA public FROM PUBLIC')
