@@ -18,7 +18,7 @@ let jobs: Jobs
 beforeEach(() => {
   stage = new Stage()
   const backend = local({ folder: join(stage.folder, 'elections'), onBackgroundFailure: () => undefined })
-  jobs = createJobs({ name: 'shop', backend, candidate: { id: 'web-1' }, drainMs: 0 })
+  jobs = createJobs({ name: 'shop', backend, candidate: { id: 'web-1' }, drainMs: 0, timezone: 'UTC' })
 })
 afterEach(async () => {
   await jobs.close()
@@ -158,7 +158,7 @@ it('reaches the replicas of a Raft cluster as a client, whatever mode they use',
     })
     const replica = createJobs({ name: 'shop', backend, exclusivity: 'token', leaseMs: 5000 })
     onTestFinished(() => backend.close())
-    replica.cron('report', '0 3 29 2 *', () => runs.push(self))
+    replica.cron('report', '0 3 29 2 *', () => runs.push(self), { timezone: 'UTC' })
     return replica
   })
   await expect.poll(() => replicas[0]!.last('report')).toBeDefined()

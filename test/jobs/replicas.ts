@@ -110,7 +110,7 @@ export class Replica {
       afterPoll: (run) => this.#schedule((due) => world.clock.afterPoll(due), run),
     }
     this.backend = world.backend(id, this.clock)
-    this.jobs = createJobs({ name: 'jobs', backend: this.backend, ...options })
+    this.jobs = createJobs({ name: 'jobs', backend: this.backend, timezone: 'UTC', ...options })
   }
 
   /** Work that notes its start, takes `ms` unless it is aborted, and returns the replica's id. */

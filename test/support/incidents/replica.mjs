@@ -24,12 +24,12 @@ if (parts.includes('election')) {
   void election.lead(({ lost }) => (work('election'), lost), { onError })
 }
 if (parts.includes('job')) {
-  const jobs = createJobs(common)
+  const jobs = createJobs({ ...common, timezone: 'UTC' })
   running.push(jobs)
   jobs.cron(`${name}-report`, '0 3 29 2 *', () => work('job'))
 }
 if (parts.includes('endless job'))
-  createJobs(common).cron(`${name}-report`, '0 3 29 2 *', () => new Promise(() => {}))
+  createJobs({ ...common, timezone: 'UTC' }).cron(`${name}-report`, '0 3 29 2 *', () => new Promise(() => {}))
 if (parts.includes('spread')) {
   const spread = createSpread({ ...common, settleMs: 0 })
   running.push(spread)

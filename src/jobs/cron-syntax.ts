@@ -1,0 +1,85 @@
+/** The syntax of cron expressions: croner's, plus full names, ranges that wrap around, and `|` for either day. */
+import { CronPattern } from 'croner'
+
+/** Accepts steps such as `0/5`, and treats `0 2,14 * * *` like `0 2 * * *` when daylight saving time begins or ends. */
+export const DIALECT = { sloppyRanges: true, fixedTimeRule: 'no-wildcard' } as const
+
+export const WEEKDAYS = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT']
+const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
+const FULL_NAME =
+  /\b((sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi
+const RANGE = /(\w+)-(\w+)(?:\/([1-9]\d*))?(#\w)?(?=,|$)/g
+const EITHER_DAY = '|'
+
+interface Cycle {
+  readonly first: number
+  readonly last: number
+  readonly length: number
+  readonly names?: readonly string[]
+}
+
+/** The values of each field from the second to the weekday, of which both 0 and 7 are Sunday. */
+const CYCLES: readonly Cycle[] = [
+  { first: 0, last: 59, length: 60 },
+  { first: 0, last: 59, length: 60 },
+  { first: 0, last: 23, length: 24 },
+  { first: 1, last: 31, length: 31 },
+  { first: 1, last: 12, length: 12, names: MONTHS },
+  { first: 0, last: 7, length: 7, names: WEEKDAYS },
+]
+
+export type Fields = readonly string[]
+
+export const fieldsOf = (expression: string): Fields => expression.trim().split(/\s+/)
+
+/** The positions of the fields, which depend on whether the expression begins with the second. */
+export function positionsIn({ length }: Fields): { hour: number; day: number; weekday: number } {
+  const hour = length === 5 ? 1 : 2
+  return { hour, day: hour + 1, weekday: hour + 3 }
+}
+
+/** Rewrites the expression in croner's syntax. What is wrong stays as it is, for croner to refuse. */
+export function forCroner(fields: Fields): string {
+  if (fields.length < 5) return fields.join(' ')
+  const { day, weekday } = positionsIn(fields)
+  const cycles = fields.length === 5 ? CYCLES.slice(1) : CYCLES
+  return fields
+    .map((field, at) => {
+      const isEither = at === weekday && field.startsWith(EITHER_DAY) && !/^[*?]$/.test(fields[day] ?? '')
+      const short = (isEither ? field.slice(1) : field).replace(FULL_NAME, (name) => name.slice(0, 3))
+      return cycles[at] === undefined ? short : unwrapped(short, cycles[at])
+    })
+    .join(' ')
+}
+
+/** Replaces each range that passes the end of its cycle with a list, so that the hours `22-2` become `22,23,0,1,2`. */
+function unwrapped(field: string, { first, last, length, names = [] }: Cycle): string {
+  const valueOf = (text: string): number => {
+    const value = /^\d+$/.test(text) ? Number(text) : first + names.indexOf(text.toUpperCase())
+    return value >= first && value <= last ? value : NaN
+  }
+  return field.replace(RANGE, (range, start: string, end: string, step = '1', nth: string = '') => {
+    const [from, to] = [valueOf(start), valueOf(end)]
+    if (!(from > to)) return range
+    const values: string[] = []
+    for (let value = from; value <= to + length; value += Number(step))
+      values.push(`${first + ((value - first) % length)}${nth}`)
+    return values.join(',')
+  })
+}
+
+/** The values that match in each field, or undefined if the expression is not valid. */
+export function patternOf(fields: Fields): CronPattern | undefined {
+  try {
+    return new CronPattern(forCroner(fields), undefined, DIALECT)
+  } catch {
+    return undefined
+  }
+}
+
+const EVERY_WEEK = patternOf(fieldsOf('* * * * *'))?.dayOfWeek[0]
+
+/** Whether neither the day of the month nor the weekday excludes a day, however they are written. */
+export function matchesEveryDay({ day, dayOfWeek }: CronPattern): boolean {
+  return day.every(Boolean) && dayOfWeek.every((weeks) => weeks === EVERY_WEEK)
+}
