@@ -159,7 +159,7 @@ it('a candidate that cannot check whether its machine is drained leads anyway, a
 it('work that ignores its signal keeps the drain waiting, even after the release', async () => {
   const { clock, settled, a, b } = twoMachines()
   let endWork: (() => void) | undefined
-  void a.election.lead(() => new Promise<void>((resolve) => (endWork = resolve)))
+  void a.election.lead(() => new Promise<void>((resolve) => (endWork = resolve)), { drainMs: 1000 })
   await advanceUntil(clock, () => endWork !== undefined, 1000)
   a.machine.set(true)
   await settled(b.election.campaign())

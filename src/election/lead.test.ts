@@ -567,11 +567,11 @@ describe('the end of lead()', () => {
     const [a, b] = [cluster.process('a').election('billing'), cluster.process('b').election('billing')]
     const seen: string[] = []
     const controller = new AbortController()
-    let answer: Promise<string> | undefined
+    let answer: string | undefined
     const first = a.lead(
       async (leadership) => {
         await new Promise<void>((resolve) => cluster.clock.setTimer(100, resolve))
-        answer = leadership.transfer('b')
+        answer = await leadership.transfer('b')
         await new Promise<void>((resolve) => cluster.clock.setTimer(500, resolve))
         seen.push(`a settles at ${cluster.clock.trueMs()}`)
       },
@@ -582,7 +582,7 @@ describe('the end of lead()', () => {
     await cluster.advance(1000)
     controller.abort()
     await cluster.run(Promise.all([first, second]))
-    expect(await answer).toBe('done')
+    expect(answer).toBe('unknown')
     expect(seen).toEqual(['a settles at 600', 'b works at 600'])
   })
 })
