@@ -44,6 +44,7 @@ function scene(change: Partial<BackendDriver> = {}) {
       return Promise.resolve()
     },
   })
+  const clock = manualClock()
   const backend = defineBackend(
     () => {
       calls.push('create')
@@ -76,13 +77,13 @@ function scene(change: Partial<BackendDriver> = {}) {
       }
     },
     {
-      clock: manualClock(),
+      clock,
       random: seededRandom(1),
       timing: TIMING,
       onBackgroundFailure: (failure) => void reports.push(failure),
     },
   )
-  return { backend, calls, reports, entered, session }
+  return { backend, clock, calls, reports, entered, session }
 }
 
 const request = (election: string) => ({ election, exclusivity: 'time', priority: 0, metadata: {} }) as const
@@ -95,7 +96,7 @@ const quiet: CandidacyEvents = {
 
 describe('a defined backend', () => {
   it('starts once with its first use, and stops after the last', async () => {
-    const { backend, calls } = scene()
+    const { backend, clock, calls } = scene()
     expect(calls).toEqual(['create'])
     const [session, observer] = await Promise.all([
       backend.share({ candidateId: 'a' }, {}),
@@ -104,12 +105,41 @@ describe('a defined backend', () => {
     await observer.leave()
     expect(calls).toEqual(['create', 'start', 'open a 1000', 'open observer', 'close observer'])
     await session.leave({})
+    await clock.advanceAsync(0)
     expect(calls.slice(5)).toEqual(['close session', 'stop'])
+    expect(clock.pendingTimers()).toBe(0)
+  })
+
+  it('keeps its driver between calls in a row', async () => {
+    const { backend, clock, calls } = scene()
+    await (await backend.shareObserver({})).leave()
+    const session = await backend.share({ candidateId: 'a' }, {})
+    await clock.advanceAsync(0)
+    await session.leave({})
+    expect(calls).toEqual([
+      'create',
+      'start',
+      'open observer',
+      'close observer',
+      'open a 1000',
+      'close session',
+    ])
+    await backend.close()
+    expect([calls.at(-1), clock.pendingTimers()]).toEqual(['stop', 0])
+  })
+
+  it('has stopped a peer when its last share is left, so that the port is free', async () => {
+    const { backend, calls } = scene({ expectSession: () => undefined })
+    await (await backend.share({ candidateId: 'a' }, {})).leave({})
+    expect(calls.at(-1)).toBe('stop')
   })
 
   it('creates a new driver when it starts again', async () => {
-    const { backend, calls } = scene()
-    for (let life = 1; life <= 2; life++) await (await backend.share({ candidateId: 'a' }, {})).leave({})
+    const { backend, clock, calls } = scene()
+    for (let life = 1; life <= 2; life++) {
+      await (await backend.share({ candidateId: 'a' }, {})).leave({})
+      await clock.advanceAsync(0)
+    }
     const oneLife = ['create', 'start', 'open a 1000', 'close session', 'stop']
     expect(calls).toEqual([...oneLife, ...oneLife])
   })
@@ -258,7 +288,7 @@ describe('sessions', () => {
     await old.leave({})
     expect(calls.filter((call) => call === 'close session')).toHaveLength(1)
     await fresh.leave({})
-    expect(calls.slice(-2)).toEqual(['close session', 'stop'])
+    expect(calls.filter((call) => call === 'close session')).toHaveLength(2)
   })
 
   it('open only after the previous session has ended, which would otherwise count as a duplicate', async () => {
@@ -380,6 +410,6 @@ describe('releaseSession()', () => {
     })
     expect(await backend.releaseSession?.({ session: 's1' }, {})).toBe('released')
     expect(released).toEqual(['s1'])
-    expect(calls).toEqual(['create', 'start', 'stop'])
+    expect(calls).toEqual(['create', 'start'])
   })
 })

@@ -1,11 +1,12 @@
 import type { Cancellable } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
+import type { Timer } from '../seams/clock.ts'
 import { cancelled, settledOrAborted } from '../waiting/abort.ts'
 
 /** One user's share of a resource. */
 export interface Reference<T> {
   readonly value: T
-  /** Gives up the share. If it was the last one, resolves after the resource is closed. Idempotent. */
+  /** Gives up the share. If it was the last one, resolves after the resource is closed, unless that lingers. Idempotent. */
   release(o?: Cancellable): Promise<void>
 }
 
@@ -16,6 +17,8 @@ export interface ResourceKind<T> {
   closeFailed(error: unknown): void
   /** Undefined while the value can be used. Otherwise the resource is opened again after this promise resolves. */
   ended?(value: T): Promise<unknown> | undefined
+  /** Puts off the close after the last user. A user that arrives before the timer fires gets the same value. */
+  readonly linger?: ((close: () => void) => Timer) | undefined
 }
 
 /** One lifetime of the resource, from its first user to its last. */
@@ -24,6 +27,7 @@ interface Generation<T> {
   readonly opening: Promise<T>
   references: number
   opened: { readonly value: T } | undefined
+  lingering?: Timer
   closing: Promise<void> | undefined
 }
 
@@ -53,6 +57,7 @@ export class SharedResource<T> {
     this.#replaceEnded()
     const generation = (this.#current ??= this.#begin())
     generation.references++
+    generation.lingering?.cancel()
     try {
       // Listening to the signal is a noticeable part of each request, and pointless once the resource is open.
       const value = await settledOrAborted(generation.opening, generation.opened ? undefined : o.signal)
@@ -108,11 +113,16 @@ export class SharedResource<T> {
   #release(generation: Generation<T>, o: Cancellable): Promise<void> {
     generation.references--
     if (generation.references > 0) return Promise.resolve()
-    return this.#end(generation, o)
+    const { linger } = this.#kind
+    const isOpen = generation.opened !== undefined && generation.closing === undefined
+    if (linger === undefined || !isOpen) return this.#end(generation, o)
+    generation.lingering = linger(() => void this.#end(generation, {}))
+    return Promise.resolve()
   }
 
   #end(generation: Generation<T>, o: Cancellable): Promise<void> {
     if (generation.closing !== undefined) return generation.closing
+    generation.lingering?.cancel()
     this.#replaceEnded()
     const wasCurrent = this.#current === generation
     if (wasCurrent) this.#current = undefined
