@@ -1,5 +1,6 @@
 /** One scenario for each rule that prevents two leaders after the store has lost data. */
 import { describe, expect, it } from 'vitest'
+import { createElection } from '../../election/election.ts'
 import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
 import { simulate } from '../../../test/support/database/simulation.ts'
 import { DATA_LOSS_MARKER } from './row-names.ts'
@@ -68,6 +69,17 @@ describe('a new process', () => {
     const { start, within, lead } = scene({ hasIdentity: false })
     await lead(start('a', 600_000), 'other')
     expect((await within(1.1 * LEASE_MS, start('b').election('job').campaign())).isValid()).toBe(true)
+  })
+
+  it('delays only the new session, and not those that have been watching a server without an identity', async () => {
+    const { clock, within, a } = await twoProcesses({ hasIdentity: false })
+    const startMs = clock.monotonicMs()
+    const lock = createElection({ name: 'lock', backend: a.backend, candidate: { id: 'new' }, logger: false })
+    const locking = lock.campaign()
+    await clock.advanceAsync(100)
+    expect((await within(50, a.election('job').campaign())).isValid()).toBe(true)
+    await within(LEASE_MS, locking)
+    expect(clock.monotonicMs() - startMs).toBeGreaterThanOrEqual(LEASE_MS)
   })
 
   it('waits for the longest lease that the store knows, and a later process logs whose lease it is', async () => {

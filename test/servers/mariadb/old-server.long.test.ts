@@ -44,7 +44,9 @@ async function processIn(prefix: string, id: string) {
     tracker.serverClock.saw(seen.nowUs)
     tracker.checkForSigns(seen)
     await tracker.warnOthers(table, call)
-    return tracker.workFromMs(LEASE_MS) > clock.monotonicMs() ? tracker.explain(LEASE_MS) : undefined
+    return tracker.workFromMs({ leaseMs: LEASE_MS }) > clock.monotonicMs()
+      ? tracker.explain({ leaseMs: LEASE_MS })
+      : undefined
   }
   return { look, view, table }
 }
