@@ -31,6 +31,24 @@ describe('tryLead()', () => {
     expect(await settle(clock, outer)).toMatchObject({ value: [{ ran: false }, { ran: false }] })
   })
 
+  it('skips until the work of an earlier call in this process has stopped, even if that has lost', async () => {
+    const { clock, election, create } = stage()
+    let second: unknown
+    const first = election.tryLead(async (leadership) => {
+      void leadership.resign()
+      await leadership.lost
+      second = await create().tryLead(() => 1)
+    })
+    await settle(clock, Promise.allSettled([first]))
+    expect(second).toMatchObject({ ran: false, leader: { id: 'a' } })
+    expect(
+      await settle(
+        clock,
+        create().tryLead(() => 2),
+      ),
+    ).toEqual({ ran: true, value: 2 })
+  })
+
   it('makes its own attempt if a simultaneous call is cancelled', async () => {
     const { clock, election } = stage()
     const calls = [election.tryLead(() => 1, { signal: AbortSignal.abort() }), election.tryLead(() => 2)]

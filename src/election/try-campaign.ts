@@ -25,8 +25,10 @@ export interface Skipped {
 
 type Attempted = { readonly won: true; readonly leadership: HeldLeadershipBase } | Skipped
 
-/** This process's pending attempts, by candidate and election. Each resolves with the leader. */
-const undecided = new WeakMap<Backend<Guarantee>, Map<string, Promise<AnyLeader | undefined>>>()
+type Outcome = Promise<AnyLeader | undefined>
+
+/** This process's attempts that are pending or at work, by candidate and election. Each resolves with the leader. */
+const running = new WeakMap<Backend<Guarantee>, Map<string, Outcome>>()
 
 const keyOf = ({ candidateId, name }: ElectionSettings): string => `${candidateId}\n${name}`
 
@@ -34,8 +36,16 @@ const keyOf = ({ candidateId, name }: ElectionSettings): string => `${candidateI
  * The outcome of an attempt that the same candidate is making right now, if there is one. It resolves with undefined if
  * that attempt was cancelled, and rejects if it failed.
  */
-export function concurrentAttempt(settings: ElectionSettings): Promise<AnyLeader | undefined> | undefined {
-  return undecided.get(settings.backend)?.get(keyOf(settings))
+export function concurrentAttempt(settings: ElectionSettings): Outcome | undefined {
+  return running.get(settings.backend)?.get(keyOf(settings))
+}
+
+/** Gives `outcome` to the same candidate's other calls, until the returned function is called. */
+function shareOutcome(settings: ElectionSettings, outcome: Outcome): () => void {
+  const attempts = running.get(settings.backend) ?? new Map<string, Outcome>()
+  const key = keyOf(settings)
+  running.set(settings.backend, attempts.set(key, outcome))
+  return () => void (attempts.get(key) === outcome && attempts.delete(key))
 }
 
 /** @throws CANCELLED, NOT_LEADER, BACKEND_UNAVAILABLE, and the error of a refusal */
@@ -44,17 +54,14 @@ export function tryCampaign(
   signal: AbortSignal,
   onHandoverRequest?: CampaignOptions['onHandoverRequest'],
 ): Promise<Attempted> {
-  const { settings } = context
-  const attempts = undecided.get(settings.backend) ?? new Map<string, Promise<AnyLeader | undefined>>()
-  const key = keyOf(settings)
-  const attempted = new Attempt(context).run(signal, onHandoverRequest).finally(() => attempts.delete(key))
+  const attempted = new Attempt(context).run(signal, onHandoverRequest).finally(() => unshare())
   const leader = attempted.then(
     (result) => (result.won ? context.entry?.leader : result.leader),
     (error: unknown) => (signal.aborted ? undefined : Promise.reject(error)),
   )
   // Usually no second call waits for it.
   leader.catch(() => undefined)
-  undecided.set(settings.backend, attempts.set(key, leader))
+  const unshare = shareOutcome(context.settings, leader)
   return attempted
 }
 
@@ -66,7 +73,9 @@ export async function tryWork<T>(
   const { name, env } = context.settings
   const attempted = await tryCampaign(context, plan.stop)
   if (!attempted.won) return attempted
-  const result = await leadOnce(attempted.leadership, plan, env)
+  // The store could show a vacancy before this work has stopped, so other calls in this process do not ask it.
+  const unshare = shareOutcome(context.settings, Promise.resolve(context.entry?.leader))
+  const result = await leadOnce(attempted.leadership, plan, env).finally(unshare)
   if (result.is !== 'lost' && result.is !== 'resigned') return result
   if (plan.stop.aborted) throw cancelled(plan.stop, `the work of election '${name}'`)
   return { error: attempted.leadership.signal.reason }
