@@ -50,6 +50,23 @@ describe('a backend module', { concurrent: true }, () => {
     expect(await serve.ended).toBe(0)
   })
 
+  test('that answers for the election but not for its jobs makes `status` fail', async ({ stage }) => {
+    const memo = "{ read: () => Promise.reject(new Error('the disk is gone')) }"
+    const body = `return Object.assign((await import('${memory}')).memory(), { memo: ${memo} })`
+    const ended = await stage.finish(['status', 'jobs', ...configOf(stage, body)])
+    expect(ended).toMatchObject({ code: 69, stderr: expect.stringContaining('the disk is gone') })
+  })
+
+  test('with thousands of vacant elections gets a count from `status`', async ({ stage }) => {
+    const vacant = "{ leader: null, exclusivity: 'time', heldMs: null, expiresInMs: null, waiting: [] }"
+    const elections = `Array.from({ length: 2000 }, (_, i) => ({ ...${vacant}, name: 'lock-' + i, waiting: i ? [] : ['a'] }))`
+    const list = `async () => ({ elections: ${elections}, hasMore: false, tokenScope: '' })`
+    const body = `return Object.assign((await import('${memory}')).memory(), { listElections: ${list} })`
+    const { code, stdout } = await stage.finish(['status', ...configOf(stage, body)])
+    expect([code, stdout.match(/^lock-\d+/gm)]).toEqual([0, ['lock-0']])
+    expect(stdout).toContain('1999 vacant elections')
+  })
+
   test('may be CommonJS, and its options are printed without a key', async ({ stage }) => {
     const module = `module.exports = { createBackend: async () => (await import('${memory}')).memory() }`
     writeFileSync(join(stage.folder, 'own.cjs'), module)

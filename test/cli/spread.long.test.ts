@@ -50,6 +50,13 @@ test.each(['status', 'status tenants'])('%s shows one spread instead of its elec
   expect((await cluster.ask(...command.split(' '))).stdout).toMatch(/^tenants +web-2 +10 +50%/m)
 })
 
+test('leader names the replicas of a spread, or the one that has a key', async () => {
+  expect(await cluster.ask('leader', 'tenants')).toMatchObject({ code: 0, stdout: 'web-1\nweb-2\n' })
+  const key = keys.find((each) => spreads[1]!.leadershipOf(each) !== undefined)!
+  expect(await cluster.ask('leader', 'tenants', '--key', key)).toMatchObject({ code: 0, stdout: 'web-2\n' })
+  expect(await cluster.ask('leader', 'others', '--key', key)).toMatchObject({ code: 1, stdout: '' })
+})
+
 test.each(['peer', 'observer'] as const)('/ui and /metrics of the %s show the shares', async (server) => {
   await until(() => servers[server].stdout.includes('\n'), 'its address')
   const { url } = JSON.parse(servers[server].stdout) as { readonly url: string }

@@ -25,6 +25,15 @@ export const operatorSettings = {
   },
 } satisfies SettingTable
 
+export const leaderSettings = {
+  key: {
+    flag: '--key <key>',
+    help: 'for a spread, print the replica that has this key',
+    variable: null,
+    ...anyText,
+  },
+} satisfies SettingTable
+
 export const statusSettings = {
   check: {
     flag: '--check',
