@@ -20,6 +20,7 @@ export async function discover() {
 export const backend = raft({
   discover,
   expect: 3,
+  bootstrap: 'auto',
   cluster: 'billing',
   listen: '0.0.0.0:7401',
   secretFile: SECRET_FILE,

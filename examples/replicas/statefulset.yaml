@@ -52,7 +52,7 @@ spec:
           args: ['run', 'billing', '--http', ':4040', '--stop-timeout', '15s', '--', 'node', 'main.js']
           env:
             - name: MANDATE_BACKEND
-              value: 'raft://?discover=dns:billing-peers:7401&expect=3&listen=:7401&data=/data/mandate&secret-file=/etc/billing/secret'
+              value: 'raft://?discover=dns:billing-peers:7401&expect=3&bootstrap=manual&listen=:7401&data=/data/mandate&secret-file=/etc/billing/secret'
             - name: MANDATE_HTTP_TOKEN
               valueFrom: { secretKeyRef: { name: billing-peers, key: http-token } }
           readinessProbe: { httpGet: { path: /readyz, port: 4040 }, periodSeconds: 5 }

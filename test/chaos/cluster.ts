@@ -240,7 +240,7 @@ export class ChaosCluster {
     const isPeer = id !== 'client'
     const options =
       this.kind === 'replicas'
-        ? { discover: DISCOVER, ...(isPeer && { expect: 3, self: id }) }
+        ? { discover: DISCOVER, ...(isPeer && { expect: 3, bootstrap: 'auto', self: id }) }
         : { peers: this.peers, ...(isPeer && { self: id, dataDir: disk.folder }) }
     return { module: `mandate/${factory}`, factory, options: { ...common, ...options } }
   }

@@ -111,6 +111,7 @@ export class Deployment {
     const options = {
       discover: 'dns:replicas:7401',
       expect: 3,
+      bootstrap: 'auto',
       self: id,
       secretFile: this.#secretFile,
       timing,

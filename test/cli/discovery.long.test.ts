@@ -10,10 +10,10 @@ beforeEach(() => void (stage = new Stage()))
 afterEach(() => stage.close())
 
 /** Replicas on one machine, which need ports of their own. */
-async function plan(count: number, { keys = '', hasDisks = false, lease = '3s' }) {
+async function plan(count: number, { bootstrap = 'auto', hasDisks = false, lease = '3s' }) {
   const ports = await freePorts(count)
   const discover = ports.map((port) => `127.0.0.1:${port}`).join(',')
-  const env = { MANDATE_BACKEND: `raft://?discover=${discover}&expect=3${keys}` }
+  const env = { MANDATE_BACKEND: `raft://?discover=${discover}&expect=3&bootstrap=${bootstrap}` }
   const run = (port: number): Mandate => {
     const own = `&listen=127.0.0.1:${port}${hasDisks ? `&data=./data/${port}` : ''}`
     return stage.start(['run', 'job', '--log-format', 'json', '--', process.execPath, job], {
@@ -29,7 +29,7 @@ async function plan(count: number, { keys = '', hasDisks = false, lease = '3s' }
 }
 
 it('processes without data folders are replaced one by one, and a leadership goes on', async () => {
-  const { ports, discover, run, ask } = await plan(6, { keys: '&bootstrap=manual', lease: '11s' })
+  const { ports, discover, run, ask } = await plan(6, { bootstrap: 'manual', lease: '11s' })
   const runs = ports.slice(0, 3).map(run)
   await until(
     () => runs.every(({ stderr }) => stderr.includes('no cluster yet: it waits for `mandate bootstrap`')),
@@ -102,7 +102,15 @@ it('after recover with too few replicas, a spare bootstraps the next cluster wit
 it('status names two clusters of one name, and exits with 1', async () => {
   const addresses = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)
   const replicas = addresses.map((discover, index) =>
-    raft({ discover, listen: discover, expect: 1, self: `r${index}`, cluster: 'billing', timing: 'fast' }),
+    raft({
+      discover,
+      listen: discover,
+      expect: 1,
+      bootstrap: 'auto',
+      self: `r${index}`,
+      cluster: 'billing',
+      timing: 'fast',
+    }),
   )
   try {
     for (const replica of replicas) {
@@ -125,7 +133,7 @@ it('`serve` hands over its vote before it exits, so the last replica has a quoru
   const { ports, discover, ask } = await plan(4, {})
   const [first, second] = ports.slice(0, 3).map((port) =>
     stage.start(['serve', 'job', '--http', '127.0.0.1:0'], {
-      MANDATE_BACKEND: `raft://?discover=${discover}&expect=3&listen=127.0.0.1:${port}`,
+      MANDATE_BACKEND: `raft://?discover=${discover}&expect=3&bootstrap=auto&listen=127.0.0.1:${port}`,
     }),
   )
   expect((await ask('status', '--wait')).code).toBe(0)

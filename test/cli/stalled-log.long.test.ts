@@ -9,7 +9,7 @@ test.runIf(process.platform === 'linux').for(['serve job --json', 'peer'])(
   '`%s` answers and can be stopped while its log is not read',
   async (command, { stage }) => {
     const [peer, http] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`)
-    const backend = `raft://?discover=${peer}&expect=1&listen=${peer}`
+    const backend = `raft://?discover=${peer}&expect=1&bootstrap=auto&listen=${peer}`
     const args = `${command} --http ${http} --backend ${backend}`.split(' ')
     const mandate = stage.start(args, { MANDATE_MISSPELT: 'draws a warning' }, ['sh', '-c', FULL_PIPE, 'sh'])
     await expect.poll(async () => (await fetch(`http://${http}/readyz`)).status).toBe(200)

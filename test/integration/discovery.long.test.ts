@@ -25,7 +25,7 @@ async function start(
     timing: 'fast',
     onBackgroundFailure: () => undefined,
   } as const
-  const backend = raft({ ...common, expect: 3, self, listen, ...options })
+  const backend = raft({ ...common, expect: 3, bootstrap: 'auto', self, listen, ...options })
   stage.atEnd(() => backend.close())
   await backend.start()
   return backend

@@ -118,7 +118,7 @@ test.runIf(process.platform === 'linux').each(['peers', 'discover'])(
     const backend =
       option === 'peers'
         ? raft({ ...own, peers })
-        : raft({ ...own, discover: () => [listen], listen, cluster: 'billing', expect: 1 })
+        : raft({ ...own, discover: () => [listen], listen, cluster: 'billing', expect: 1, bootstrap: 'auto' })
     stage.atEnd(() => backend.close())
     await backend.start()
     expect(failures.filter(({ during }) => during === 'locking the data folder')).toHaveLength(1)

@@ -20,7 +20,11 @@ it.each([
   ['raft', (dataDir: string) => raft({ ...peer, dataDir })],
   ['paxos', (dataDir: string) => paxos({ ...peer, dataDir })],
   ['bully', (dataDir: string) => bully({ ...peer, dataDir })],
-  ['discovery', (dataDir: string) => raft({ discover: [ADDRESS], expect: 1, listen: ADDRESS, dataDir })],
+  [
+    'discovery',
+    (dataDir: string) =>
+      raft({ discover: [ADDRESS], expect: 1, bootstrap: 'auto', listen: ADDRESS, dataDir }),
+  ],
 ])('a peer of %s refuses to start, and names WSL', async (_, create) => {
   const dataDir = mkdtempSync(join(tmpdir(), 'mandate-windows-'))
   const backend = create(dataDir)

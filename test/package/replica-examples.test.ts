@@ -16,7 +16,11 @@ it.each(['deployment.yaml', 'statefulset.yaml', 'compose.yaml', 'billing.service
     const text = read(name)
     const [url = ''] = /raft:[^'"\s]+/.exec(text) ?? []
     const problems: string[] = []
-    expect(describeUrl(url, '/', problems)).toMatchObject({ type: 'raft', expect: 3 })
+    expect(describeUrl(url, '/', problems)).toMatchObject({
+      type: 'raft',
+      expect: 3,
+      bootstrap: expect.any(String),
+    })
     expect(problems).toEqual([])
     const run = commands.find(({ usage }) => usage.startsWith('run '))
     const known = run?.settings.map(({ flag }) => flag.split(' ')[0])
