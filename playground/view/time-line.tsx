@@ -27,7 +27,9 @@ export function TimeLine(props: TimeLineProps) {
     <div class="time-line">
       <ol aria-hidden="true">
         {peers.map((id) => (
-          <li key={id}>{id}</li>
+          <li key={id}>
+            <bdi>{id}</bdi>
+          </li>
         ))}
       </ol>
       <div class="rows">

@@ -1,10 +1,14 @@
-/** `/ui` of three peers, in a real browser, while the leader of their cluster is killed. */
+/** `/ui` in a real browser, as an operator uses it. */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Browser } from 'playwright-core'
-import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { Browser, Page } from 'playwright-core'
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
+import { raft } from '../../src/backends/raft.ts'
+import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
+import { createElection } from '../../src/index.ts'
 import { Cluster, peerIds } from '../cli/cluster.ts'
 import { Stage, until } from '../cli/processes.ts'
+import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { launchBrowser, problemsOf } from './browser.ts'
 
 const stage = new Stage()
@@ -47,39 +51,117 @@ test('the page follows a new leader of the cluster without a reload', async () =
   expect(problems).toEqual([])
 })
 
-test('an operator signs in with the token, and the leader that is asked to resign does so', async () => {
-  const token = '0123456789abcdef0123456789abcdef'
-  const file = join(stage.folder, 'operator-token')
-  writeFileSync(file, token)
-  const env = { MANDATE_BACKEND: 'memory://', MANDATE_HTTP_OPERATOR_TOKEN_FILE: file }
-  const serve = stage.start(['serve', 'billing', '--id', 'web-1', '--http', '127.0.0.1:0', '--json'], env)
+/** An observer without a name on a store of its own, and a page for it. */
+async function observed(name: string, ...flags: string[]) {
+  const address = `127.0.0.1:${(await freePorts(1))[0]}`
+  const store = `raft://a@${address}`
+  const peer = stage.start(['peer', '--self', 'a', '--data', name, '--backend', store])
+  await until(
+    () => peer.stdout.includes('ready'),
+    'the peer',
+    () => peer.stderr,
+  )
+  const backend = raft({ peers: { a: address }, onBackgroundFailure: () => undefined })
+  onTestFinished(() => backend.close())
+  const serve = stage.start([
+    'serve',
+    '--observe',
+    '--backend',
+    store,
+    '--http',
+    '127.0.0.1:0',
+    '--json',
+    ...flags,
+  ])
   await until(
     () => serve.stdout.includes('\n'),
     'the address',
     () => serve.stderr,
   )
   const { url } = JSON.parse(serve.stdout) as { readonly url: string }
-  const page = await browser.newPage()
+  const page = await browser.newPage({ permissions: ['clipboard-read'] })
+  onTestFinished(() => page.close())
   page.setDefaultTimeout(60_000)
   page.on('dialog', (dialog) => void dialog.accept())
-  await page.goto(`${url}/ui`)
-  const field = page.getByLabel(/token/)
+  return { backend, store, peer, url, page }
+}
+
+async function signIn(page: Page, token: string): Promise<void> {
+  await page.getByLabel(/token/).fill(token)
+  await page.keyboard.press('Enter')
+}
+
+test('only the operator can hand over, the form keeps its election, and a replaced token ends the page', async () => {
+  const [reader, operator] = ['the-token-of-a-reader', 'the-token-of-the-operator']
+  for (const token of [reader, operator]) writeFileSync(join(stage.folder, token), token)
+  const flags = ['--http-token-file', reader, '--http-operator-token-file', operator]
+  const { backend, url, page } = await observed('tokens', ...flags)
+  const lead = (name: string) =>
+    createElection({ name, backend, leaseMs: 30_000, candidate: { id: 'web-1' } }).campaign()
+  const [billing, mailer] = [await lead('billing'), await lead('mailer')]
+  await page.goto(url)
   for (const wrong of ['not the token', '“quoted”']) {
     await page.reload()
-    await field.fill(wrong)
-    await field.press('Enter')
-    await page.getByRole('alert').getByText('This is not the token').waitFor()
+    await signIn(page, wrong)
+    await page.locator('form').getByText('This is not the token').waitFor()
   }
-  await field.fill(token)
-  await field.press('Enter')
-  await page.getByRole('button', { name: 'Ask web-1 to resign' }).click()
-  await page
-    .getByRole('status')
-    .getByText(/^web-1 \(token \d+\) resigned/)
-    .waitFor()
-  await page.reload()
-  await page
-    .getByRole('row', { name: /^billing led web-1/ })
-    .first()
-    .waitFor()
+  await signIn(page, reader)
+  await page.getByRole('row', { name: /^mailer led web-1/ }).waitFor()
+  expect(await page.getByRole('button').allInnerTexts()).toEqual(['Sign out'])
+  await page.getByRole('button', { name: 'Sign out' }).click()
+
+  await signIn(page, operator)
+  await page.getByRole('combobox', { name: 'Election' }).selectOption('mailer')
+  await page.getByRole('button', { name: 'Ask web-1 to resign' }).press('Enter')
+  await page.getByText(/^web-1 \(token \d+\) resigned/).waitFor()
+  await page.getByRole('button', { name: 'No leader to ask' }).and(page.locator(':focus')).waitFor()
+  expect(await page.getByRole('combobox', { name: 'Election' }).inputValue()).toBe('mailer')
+  expect([billing.isValid(), mailer.isValid()]).toEqual([true, false])
+
+  writeFileSync(join(stage.folder, operator), 'the-next-token-of-the-operator')
+  await page.getByText('Your token has been replaced').waitFor()
+})
+
+test('a page that is opened while the store hangs does not begin with the last verdict', async () => {
+  const { peer, url, page } = await observed('outage')
+  await page.goto(`${url}/ui`)
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+  await page.goto('about:blank')
+  peer.kill('SIGSTOP')
+  onTestFinished(() => void peer.kill('SIGCONT'))
+  await expect
+    .poll(async () => (await fetch(`${url}/ui`)).text(), { timeout: 60_000 })
+    .not.toContain('All fine')
+  await page.goto(`${url}/ui`)
+  expect(await page.innerText('h1')).toMatch(/last read \d+ s ago|no peer answers/)
+  await page.getByRole('heading', { name: /no peer answers/ }).waitFor()
+})
+
+test('a selection survives a change of the verdict, and every problem has a command that works as copied', async () => {
+  const { backend, store, url, page } = await observed('commands')
+  const id = 'checkout-service-7d9f8c6b54-x2k9p'
+  await createElection({ name: 'billing', backend, leaseMs: 30_000, candidate: { id } }).campaign()
+  await page.goto(`${url}/ui`)
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+  const storeName = store.replace('://a@', ' ')
+  const isWhole = `[...document.querySelectorAll('.label')].every((one) => one.scrollWidth <= one.clientWidth)`
+  expect(await page.evaluate(isWhole)).toBe(true)
+  await page.getByText(storeName).selectText()
+
+  const names = ['a', 'b', 'c', 'd', 'e', 'f', 'two  spaces']
+  const failed = names.map((job) => ({ job, runs: '.x', agoMs: HOUR_MS, error: 'first line\nsecond line' }))
+  await storePastJobs(backend, 'shop', failed)
+  await page.getByRole('heading', { name: /^7 problems/ }).waitFor()
+  expect(await page.evaluate('String(getSelection())')).toBe(storeName)
+  expect(await page.innerText('.verdict')).toContain('first line\nsecond line')
+
+  await page.getByText('and 1 more').press('Enter')
+  await page.getByRole('button', { name: /^Copy mandate job dismiss shop 'two/ }).press('Enter')
+  expect(await page.evaluate('navigator.clipboard.readText()')).toBe(
+    `mandate job dismiss shop 'two  spaces' --backend ${store}`,
+  )
+  await storePastJobs(backend, 'blog', failed.slice(0, 1))
+  await page.getByRole('heading', { name: /^8 problems/ }).waitFor()
+  expect(await page.title()).toContain('a of blog failed')
+  expect(await page.locator('details[open] li').count()).toBe(2)
 })

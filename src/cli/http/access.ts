@@ -1,10 +1,12 @@
-/** The address of a command's HTTP server, and the clients that it accepts. */
+/** The address of a command's HTTP server, the clients that it accepts, and the store that it shows them. */
 import { dirname } from 'node:path'
 import { MandateError } from '../../errors.ts'
 import type { CommandContext } from '../config/command.ts'
 import type { Resolved } from '../config/config.ts'
 import { bearerCheck, tokenVariable } from './bearer.ts'
 import type { BearerCheck } from './bearer.ts'
+import { namedStore } from './dashboard/store-name.ts'
+import type { NamedStore } from './dashboard/store-name.ts'
 import { isLocal, showListenAddress } from '../config/listen-address.ts'
 import type { ListenAddress } from '../config/listen-address.ts'
 
@@ -14,16 +16,19 @@ export interface HttpAccess {
   readonly bearer: BearerCheck | undefined
   /** Accepts the token that may also ask leaders to resign. Undefined if there is no such token. */
   readonly operator?: BearerCheck | undefined
+  readonly store?: NamedStore | undefined
 }
 
-type HttpSettings = Pick<Resolved, 'http' | 'httpTokenFile' | 'httpOperatorTokenFile' | 'httpInsecure'>
+type HttpSettings = Pick<Resolved, 'http' | 'httpTokenFile' | 'httpOperatorTokenFile' | 'httpInsecure'> &
+  Partial<Pick<Resolved, 'backend'>>
 
 /** @throws INSECURE_LISTENER if other machines can reach the address and no token is set */
 export function httpAccess(
-  { http, httpTokenFile, httpOperatorTokenFile, httpInsecure }: HttpSettings,
-  { env, cwd }: Pick<CommandContext, 'env' | 'cwd'>,
+  { http, httpTokenFile, httpOperatorTokenFile, httpInsecure, backend }: HttpSettings,
+  context: Pick<CommandContext, 'env' | 'cwd' | 'flags'>,
   warn: (text: string) => void,
 ): HttpAccess {
+  const { env, cwd } = context
   const check = ({ value: file, source }: HttpSettings['httpTokenFile'], variables: typeof env) => {
     // A path in a configuration file is relative to that file.
     const from = source.startsWith('file ') ? dirname(source.slice('file '.length)) : cwd
@@ -40,7 +45,12 @@ export function httpAccess(
   const bearer =
     reader && operator ? (given?: string) => reader(given) || operator(given) : (reader ?? operator)
   if (bearer !== undefined || httpInsecure.value || isLocal(http.value))
-    return { address: http.value, bearer, operator }
+    return {
+      address: http.value,
+      bearer,
+      operator,
+      store: backend?.value && namedStore(backend.value, context),
+    }
   const address = showListenAddress(http.value)
   const message =
     `${address} (${http.source}) can be reached by others, and no token is set: pass --http-token-file FILE, ` +

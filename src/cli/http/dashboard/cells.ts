@@ -35,9 +35,14 @@ export function user(text: string): Markup {
   return text === '' ? markup`` : markup`<bdi>${printable(text)}</bdi>`
 }
 
-/** A name of any length. If it is cut, the tooltip has all of it. */
+/** Text of users that may have several lines, such as an error. */
+export function lines(text: string): Markup {
+  return markup`${text.split(/\r?\n/).map((line, at) => markup`${at > 0 ? markup`<br>` : ''}${user(line)}`)}`
+}
+
+/** A name. A long one wraps and is never cut, because the names of pods differ only at their ends. */
 export function label(text: string): Markup {
-  return text === '' ? markup`` : markup`<span class="label" title="${printable(text)}">${user(text)}</span>`
+  return text === '' ? markup`` : markup`<span class="label">${user(text)}</span>`
 }
 
 export function badge(tone: Tone, text: string): Markup {

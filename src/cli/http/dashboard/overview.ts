@@ -10,8 +10,8 @@ export interface Overview extends Partial<StoredWork> {
   readonly at: number
   /** The election of this process. Undefined for a peer, and for a name that only has jobs or a spread. */
   readonly name?: string | undefined
-  /** True while the store has not been read for a while, as when the page has just been opened. */
-  readonly isOutdated?: boolean
+  /** The age of a reading that should have been replaced by now, or Infinity before the first one. */
+  readonly staleMs?: number | undefined
   readonly crashLoop?: CrashLoop | undefined
   readonly elections: readonly (Pick<ElectionReport, 'name' | 'state' | 'leader'> & {
     /** Why the leader is unknown. */

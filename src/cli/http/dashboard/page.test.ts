@@ -33,8 +33,11 @@ test('the page shows who leads, with which token and since when', () => {
   expect(body).toContain('title="1970-01-01 00:00:55 UTC">65 s ago</time>')
 })
 
-test('the page gives no verdict on an outdated reading, and a bad one if the store cannot be read', () => {
-  expect(titleOf({ isOutdated: true })).toBe('One moment: reading the store')
+test('an old reading gives its age and is never fine, and a store that cannot be read is a problem', () => {
+  const old = { elections: vacant('billing'), staleMs: 12_000 }
+  expect(titleOf({ staleMs: Infinity })).toBe('One moment: reading the store')
+  expect(titleOf(old)).toBe('One moment: reading the store, which was last read 12 s ago')
+  expect(titleOf({ ...old, name: 'billing' })).toBe('1 problem: billing has no leader (as of 12 s ago)')
   expect(titleOf({ readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')
 })
 
@@ -144,6 +147,10 @@ test('if a token is set, the page is served only to requests that carry it', asy
   expect(refused.status).toBe(401)
   expect(await refused.text()).toContain('<form id="sign-in">')
   expect((await fetch(`${page}/events`)).status).toBe(401)
+  for (const path of ['', '/ui/']) {
+    expect((await fetch(server.url + path, { headers: { accept: 'text/html' } })).url).toBe(page)
+    expect((await fetch(server.url + path)).redirected).toBe(false)
+  }
   const answer = await fetch(page, { headers: { authorization: 'Bearer secret' } })
   expect(answer.status).toBe(200)
   expect(answer.headers.get('content-type')).toBe('text/html; charset=utf-8')

@@ -1,6 +1,6 @@
 /** `/ui`: a verdict, and tables that need no JavaScript. The script of playground/dashboard.tsx updates them and adds pictures. */
 import { createHash } from 'node:crypto'
-import { problemsIn } from '../../diagnosis/problems.ts'
+import { problemsIn, withStoreFlags } from '../../diagnosis/problems.ts'
 import { folded, NO_WORK } from '../../diagnosis/store-reader.ts'
 import type { Answer } from '../http-server.ts'
 import { user } from './cells.ts'
@@ -8,6 +8,7 @@ import { jobTable } from './job-table.ts'
 import { Markup, markup } from './markup.ts'
 import type { Overview, Probes } from './overview.ts'
 import type { Operations, Picture } from './picture.ts'
+import type { NamedStore } from './store-name.ts'
 import { style } from './style.ts'
 import { electionTable, leadershipTable, peerTable, roleText, spreadTable } from './tables.ts'
 import { iconOf, titleOf, verdictOn, verdictPanel } from './verdict.ts'
@@ -31,21 +32,25 @@ export function dashboardPage(
   observed: Overview,
   probes: Probes,
   operations: Operations | null,
+  store: NamedStore = { name: '', flags: [] },
 ): Answer {
   const { name } = observed
   const overview = { ...observed, ...folded(observed.elections, { ...NO_WORK, ...observed }, name) }
   const { cluster, jobs, spreads, leaderships, at } = overview
-  const problems = problemsIn({ ...overview, name, canList: false })
+  const problems = problemsIn({ ...overview, name, canList: false }).map((problem) =>
+    withStoreFlags(problem, store.flags),
+  )
   const verdict = verdictOn(overview, problems)
   return page(
     200,
     titleOf(verdict),
     markup`<link rel="icon" href="${iconOf(verdict)}" data-live data-stale="${iconOf({ tone: 'quiet' })}">
 <noscript><meta http-equiv="refresh" content="${RELOAD_S}"></noscript>`,
-    markup`<header data-live><b>Mandate</b><p>mandate ${command}</p>${probesOf(probes)}</header>
-<p id="problem" role="alert"></p>
+    markup`<header><b>Mandate</b><p data-live>mandate ${command} <span class="store">${user(store.name)}</span></p>${probesOf(probes)}
+<button id="sign-out" hidden>Sign out</button></header>
+<p id="notice" role="status"></p>
 <main>
-<div data-live>${verdictPanel(verdict)}${jobTable(jobs, at)}${spreadTable(spreads)}${electionTable(overview)}</div>
+<div data-live class="${overview.staleMs === undefined ? '' : 'stale'}">${verdictPanel(verdict)}${jobTable(jobs, at)}${spreadTable(spreads)}${electionTable(overview)}</div>
 <div id="picture" data-facts="${JSON.stringify(pictureOf(overview, operations))}"></div>
 <div data-live>${peerTable(cluster?.peers ?? [])}${leadershipTable(leaderships, at)}</div>
 </main>`,
@@ -63,8 +68,8 @@ export function signInPage(): Answer {
 <label for="token">The token of this process, as its --http-token-file or --http-operator-token-file has it</label>
 <input id="token" type="password" autocomplete="off" required autofocus>
 <button>Show the dashboard</button>
+<p id="refusal" role="alert"></p>
 </form>
-<p id="problem" role="alert"></p>
 <noscript><p>Without JavaScript, send the token as a header: <code>Authorization: Bearer …</code></p></noscript>
 </section></main>`,
   )
@@ -121,5 +126,5 @@ function probesOf({ live, ready }: Probes): Markup {
     problem === undefined
       ? markup`<li>${path}: ok</li>`
       : markup`<li class="bad">${path}: ${user(problem)}</li>`
-  return markup`<ul class="probes" aria-label="Probes">${row('livez', live)}${row('readyz', ready)}</ul>`
+  return markup`<ul class="probes" data-live aria-label="Probes">${row('livez', live)}${row('readyz', ready)}</ul>`
 }

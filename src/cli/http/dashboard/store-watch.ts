@@ -9,14 +9,16 @@ const WHILE_EMPTY_MS = 15_000
 const DELAY_FACTOR = 4
 /** A read that waited for a dead leader's lease was slow without being expensive. */
 const DELAY_MAX_MS = 15_000
-/** Longer than the pause between two requests of a tab in the background. */
-const CURRENT_MS = 150_000
+/** How much longer than its predecessor a read may take before the page stops trusting the old one. */
+const SLACK_MS = 2000
 
 export interface Reading<T> {
   /** Undefined before the first answer and after a failure, because outdated records would hide an outage. */
   readonly value: T | undefined
   /** When it was read, in ms since 1970. */
   readonly at: number
+  /** When the next reading is overdue, by `performance.now()`. */
+  readonly currentUntilMs: number
   readonly failure: string | null
 }
 
@@ -28,7 +30,7 @@ export interface StoreQuery<T> {
 
 export class StoreWatch<T> {
   readonly #query: StoreQuery<T>
-  #reading: Reading<T> = { value: undefined, at: 0, failure: null }
+  #reading: Reading<T> = { value: undefined, at: -Infinity, currentUntilMs: 0, failure: null }
   #nextReadMs = 0
 
   constructor(query: StoreQuery<T>) {
@@ -44,28 +46,31 @@ export class StoreWatch<T> {
   async #refresh(): Promise<void> {
     this.#nextReadMs = Infinity
     const [at, startMs] = [Date.now(), performance.now()]
-    let delayMs = REFRESH_MS
-    try {
-      const value = await this.#query.read()
-      this.#reading = { value, at, failure: null }
-      const tookMs = performance.now() - startMs
-      if (this.#query.isEmpty(value)) delayMs = WHILE_EMPTY_MS
-      else delayMs = Math.max(REFRESH_MS, Math.min(DELAY_FACTOR * tookMs, DELAY_MAX_MS))
-    } catch (error) {
-      this.#reading = { value: undefined, at, failure: readable(error) }
-    }
-    this.#nextReadMs = performance.now() + delayMs
+    const result = await this.#query.read().then(
+      (value) => ({ value, failure: null }),
+      (error: unknown) => ({ value: undefined, failure: readable(error) }),
+    )
+    const tookMs = performance.now() - startMs
+    this.#nextReadMs = performance.now() + this.#delayAfter(result.value, tookMs)
+    this.#reading = { ...result, at, currentUntilMs: this.#nextReadMs + tookMs + SLACK_MS }
     this.#query.answered?.()
+  }
+
+  #delayAfter(value: T | undefined, tookMs: number): number {
+    if (value === undefined) return REFRESH_MS
+    if (this.#query.isEmpty(value)) return WHILE_EMPTY_MS
+    return Math.max(REFRESH_MS, Math.min(DELAY_FACTOR * tookMs, DELAY_MAX_MS))
   }
 }
 
 /** What a page has to admit about its readings. */
 export function caveatsOf(...readings: readonly Reading<Pick<StoredWork, 'readFailure'>>[]): {
   readonly readFailure: string | null
-  readonly isOutdated: boolean
+  readonly staleMs: number | undefined
 } {
+  const stale = readings.filter(({ currentUntilMs }) => performance.now() >= currentUntilMs)
   return {
     readFailure: readings.flatMap(({ failure, value }) => failure ?? value?.readFailure ?? [])[0] ?? null,
-    isOutdated: readings.some(({ at }) => Date.now() - at > CURRENT_MS),
+    staleMs: stale.length === 0 ? undefined : Date.now() - Math.min(...stale.map(({ at }) => at)),
   }
 }

@@ -8,6 +8,9 @@ export const style = `
 
 header { flex-wrap: wrap; gap: 0 10px; justify-content: flex-start; align-items: baseline; height: auto; padding: 20px 2px 0; }
 header b { font-size: 1.1rem; letter-spacing: -0.01em; }
+header p { flex: 1 1 16em; min-width: 0; overflow-wrap: break-word; }
+.store { margin-left: 6px; color: var(--text); }
+#sign-out, .command button { min-height: 28px; margin-left: 6px; padding: 0 10px; font-size: 0.82rem; border-radius: 6px; }
 header p, .probes { color: var(--dim); font-size: 0.87rem; }
 .probes { display: flex; flex-wrap: wrap; gap: 0 16px; margin: 0 0 0 auto; padding: 0; list-style: none; }
 .probes .bad { color: var(--bad); }
@@ -17,18 +20,22 @@ code { font: 0.87rem ui-monospace, 'SF Mono', Menlo, Consolas, monospace; }
 #picture, section { margin-top: 16px; padding: 16px 22px 8px; overflow-x: auto; background: var(--card); border: 1px solid var(--line); border-radius: 14px; }
 h2 { margin-bottom: 4px; font-size: 1rem; }
 .more { padding: 10px 0; color: var(--dim); border-top: 1px solid var(--hairline); }
-#problem:not(:empty) { position: fixed; right: 16px; bottom: 16px; z-index: 1; max-width: calc(100% - 32px); padding: 10px 16px; color: var(--ground); background: var(--text); border-radius: 10px; }
-.stale [data-live], .stale #picture { opacity: 0.45; filter: grayscale(1); }
+#notice:not(:empty) { position: fixed; right: 16px; bottom: 16px; z-index: 1; max-width: calc(100% - 32px); padding: 10px 16px; color: var(--ground); background: var(--text); border-radius: 10px; }
+.stale :is(section:not(.verdict), #picture, .probes, .verdict ul), .stale ~ * { opacity: 0.45; filter: grayscale(1); }
 
 .verdict { padding: 0; border-color: color-mix(in srgb, var(--tone) 40%, var(--line)); }
 .verdict h1 { position: relative; max-width: none; padding: 18px 22px 18px 48px; overflow-wrap: break-word; font-size: 1.15rem; font-weight: 400; line-height: 1.8rem; text-wrap: wrap; background: color-mix(in srgb, var(--tone) 9%, var(--card)); }
 .verdict h1::before { position: absolute; top: 26px; left: 22px; width: 12px; height: 12px; content: ''; background: var(--tone); border-radius: 50%; box-shadow: 0 0 0 4px color-mix(in srgb, var(--tone) 22%, transparent); }
 .verdict strong { margin-right: 8px; color: var(--tone); font-size: 1.45rem; letter-spacing: -0.02em; }
 .verdict ul { margin: 0; padding: 0 22px 2px 48px; list-style: none; }
+.verdict summary { margin: 0 22px 0 48px; padding: 10px 0; color: var(--dim); border-top: 1px solid var(--hairline); cursor: pointer; }
 .verdict li { padding: 12px 0; overflow-wrap: break-word; border-top: 1px solid var(--hairline); }
 .verdict li:first-child { border-top: 0; }
 .advice { margin-top: 3px; color: var(--dim); font-size: 0.93rem; }
-.advice code { display: inline-block; max-width: 100%; margin-left: 4px; padding: 2px 8px; color: var(--text); background: var(--ground); border: 1px solid var(--hairline); border-radius: 6px; user-select: all; }
+.command { display: inline-flex; align-items: center; max-width: 100%; margin-left: 4px; }
+.command button { flex: none; }
+@media (scripting: none) { .command button { display: none; } }
+.command code { min-width: 0; padding: 2px 8px; white-space: pre-wrap; color: var(--text); background: var(--ground); border: 1px solid var(--hairline); border-radius: 6px; user-select: all; }
 
 table { width: 100%; border-collapse: collapse; }
 th { color: var(--dim); font-size: 0.8rem; font-weight: 400; text-align: left; }
@@ -36,11 +43,11 @@ th, td { padding: 8px 18px 8px 0; white-space: nowrap; }
 :is(th, td):last-child { padding-right: 0; }
 td { font-size: 0.93rem; border-top: 1px solid var(--hairline); }
 td:first-child { width: 27%; }
-td:first-child .label { min-width: 6em; max-width: 22em; overflow-wrap: break-word; font-weight: 600; white-space: normal; }
+td:first-child .label { width: auto; min-width: 6em; max-width: 22em; font-weight: 600; }
 td[data-column='Status'] { width: 10.5em; }
 td:is([data-column='Details'], [data-column='Standbys']) { max-width: 28em; overflow-wrap: break-word; white-space: normal; }
-.label, td small { display: block; max-width: 11em; overflow: hidden; text-overflow: ellipsis; }
-td small { max-width: 22em; color: var(--dim); font-size: 0.82rem; }
+.label { display: block; width: max-content; max-width: 12em; overflow-wrap: break-word; white-space: normal; }
+td small { display: block; max-width: 22em; overflow: hidden; color: var(--dim); font-size: 0.82rem; text-overflow: ellipsis; }
 time { cursor: help; }
 .badge { display: inline-block; padding: 1px 10px; color: var(--tone); font-size: 0.82rem; font-weight: 600; background: color-mix(in srgb, var(--tone) 11%, var(--card)); border-radius: 99px; }
 .badge.bad { color: var(--card); background: var(--bad); }
@@ -60,9 +67,12 @@ progress { width: 97px; height: 6px; margin-right: 6px; overflow: hidden; vertic
 #picture figure { margin: 0; }
 .ring { height: min(38vh, 340px); }
 .rows svg { min-height: 0; }
-.time-line li { height: 22px; line-height: 22px; max-width: 14em; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; }
+.time-line li { height: 22px; line-height: 22px; max-width: 14em; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; direction: rtl; }
 .hand-over, #sign-in { display: flex; flex-wrap: wrap; gap: 10px 16px; align-items: center; }
 #sign-in { padding-bottom: 8px; }
+#sign-in :is(label, p) { flex-basis: 100%; }
+#refusal { color: var(--bad); }
+.hand-over :is(label, select, input, button) { max-width: 100%; }
 .hand-over { margin-top: 20px; }
 .hand-over p { flex-basis: 100%; min-height: 1.5em; }
 input { min-height: 40px; padding: 0 10px; color: inherit; font: inherit; background: var(--card); border: 1px solid var(--line); border-radius: 10px; }
@@ -75,14 +85,15 @@ input { min-height: 40px; padding: 0 10px; color: inherit; font: inherit; backgr
   .verdict h1::before { top: 24px; left: 17px; }
   .verdict strong { display: block; }
   .verdict ul { padding-inline: 16px; }
-  .advice code { display: block; width: fit-content; margin: 6px 0 0; }
+  .verdict summary { margin-inline: 16px; }
+  .command { display: flex; margin: 6px 0 0; }
   .probes { margin-left: 0; }
   table, tbody { display: block; }
   thead, td:empty { display: none; }
   tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 6px 8px; padding: 12px 0; border-top: 1px solid var(--hairline); }
   tr td:nth-child(n) { width: auto; max-width: none; padding: 0; white-space: normal; border: 0; }
-  tr td :is(.label, small, .badge) { max-width: 100%; white-space: nowrap; }
-  tr td:first-child .label { max-width: 100%; white-space: normal; }
+  tr td :is(small, .badge) { max-width: 100%; white-space: nowrap; }
+  tr td:nth-child(n) .label { max-width: 100%; }
   td:first-child, td[data-column='Token'], td[data-column='Address'] { grid-column: span 2; }
   td:is([data-column='Details'], [data-column='Standbys']) { grid-column: 1 / -1; }
   td[data-column='Status'] { display: flex; align-items: flex-start; justify-content: flex-end; }

@@ -5,7 +5,7 @@ import { electionHealth } from '../../diagnosis/problems.ts'
 import { markOf } from '../../diagnosis/read-only-backend.ts'
 import { shareOf } from '../../diagnosis/spread-reports.ts'
 import type { ReplicaReport, SpreadReport } from '../../diagnosis/spread-reports.ts'
-import { badge, label, relative, table, user, wholeDuration } from './cells.ts'
+import { badge, label, lines, relative, table, user, wholeDuration } from './cells.ts'
 import type { Cell } from './cells.ts'
 import type { ObservedLeadership } from './leader-history.ts'
 import { markup } from './markup.ts'
@@ -35,7 +35,7 @@ export function spreadTable(spreads: readonly SpreadReport[]): Markup {
     Keys: ({ keys }) => keys?.toLocaleString('en') ?? '',
     Share: ({ keys, spread }) => shareBar(shareOf(keys, spread)),
     Details: ({ replica }) =>
-      markup`${(replica?.examples ?? []).map(({ key, error }) => markup`<div>${user(`${key}: ${error}`)}</div>`)}`,
+      markup`${(replica?.examples ?? []).map(({ key, error }) => markup`<div>${lines(`${key}: ${error}`)}</div>`)}`,
   })
 }
 

@@ -3,12 +3,13 @@ import { printable } from '../../../input/control-characters.ts'
 import { counted } from '../../diagnosis/problems.ts'
 import type { Problem } from '../../diagnosis/problems.ts'
 import { isEmptyStore, PREFIX_HINT } from '../../diagnosis/store-reader.ts'
-import { user } from './cells.ts'
+import { lines, user, wholeDuration } from './cells.ts'
 import { markup } from './markup.ts'
 import type { Markup } from './markup.ts'
 import type { Overview } from './overview.ts'
 
 const HEADLINES_MAX = 3
+/** Further problems are folded away. */
 const PROBLEMS_MAX = 6
 
 export interface Verdict {
@@ -20,9 +21,12 @@ export interface Verdict {
 
 /** `overview` has no elections of jobs or spreads. */
 export function verdictOn(overview: Overview, problems: readonly Problem[]): Verdict {
-  // A page that is opened in the morning must not begin with the verdict of the evening.
-  if (overview.isOutdated === true)
-    return { tone: 'quiet', judgement: 'One moment', detail: 'reading the store', problems: [] }
+  const { staleMs } = overview
+  // An old reading proves nothing, but its problems stay until a newer one clears them.
+  if (staleMs === Infinity || (staleMs !== undefined && problems.length === 0)) {
+    const detail = `reading the store${staleMs === Infinity ? '' : `, which was last read ${wholeDuration(staleMs)} ago`}`
+    return { tone: 'quiet', judgement: 'One moment', detail, problems: [] }
+  }
   // The application may be about to start, so this is no problem either.
   if (problems.length === 0 && isEmptyStore(overview))
     return { tone: 'quiet', judgement: 'Nothing is stored', detail: PREFIX_HINT, problems }
@@ -30,7 +34,8 @@ export function verdictOn(overview: Overview, problems: readonly Problem[]): Ver
     return { tone: 'good', judgement: 'All fine', detail: contentsOf(overview), problems }
   const headlines = problems.slice(0, HEADLINES_MAX).map(({ headline }) => headline)
   const detail = [...headlines, ...(problems.length > HEADLINES_MAX ? ['…'] : [])].join(', ')
-  return { tone: 'bad', judgement: counted(problems.length, 'problem'), detail, problems }
+  const age = staleMs === undefined ? '' : ` (as of ${wholeDuration(staleMs)} ago)`
+  return { tone: 'bad', judgement: counted(problems.length, 'problem'), detail: detail + age, problems }
 }
 
 export function titleOf({ judgement, detail }: Verdict): string {
@@ -45,18 +50,19 @@ export function iconOf({ tone }: Pick<Verdict, 'tone'>): string {
 }
 
 export function verdictPanel({ tone, judgement, detail, problems }: Verdict): Markup {
-  const more = problems.length - PROBLEMS_MAX
-  const items = [
-    ...problems.slice(0, PROBLEMS_MAX).map(problemItem),
-    ...(more > 0 ? [markup`<li class="more">and ${more} more</li>`] : []),
-  ]
+  const items = problems.map(problemItem)
+  const [first, more] = [items.slice(0, PROBLEMS_MAX), items.slice(PROBLEMS_MAX)]
   return markup`<section class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>
-${items.length === 0 ? '' : markup`<ul>${items}</ul>`}</section>`
+${first.length === 0 ? '' : markup`<ul>${first}</ul>`}
+${more.length === 0 ? '' : markup`<details><summary>and ${more.length} more</summary><ul>${more}</ul></details>`}</section>`
 }
 
 function problemItem(problem: Problem): Markup {
   const remedies = [problem, problem.alternative ?? []].flat().map(({ advice, command }) => {
-    const toRun = command === null ? '' : markup` <code>${command}</code>`
+    const toRun =
+      command === null
+        ? ''
+        : markup` <span class="command"><code>${command}</code><button aria-label="Copy ${command}">Copy</button></span>`
     return markup`<p class="advice">${sentence(advice)}${toRun}</p>`
   })
   return markup`<li><p>${sentence(problem.description)}</p>${remedies}</li>`
@@ -64,7 +70,7 @@ function problemItem(problem: Problem): Markup {
 
 /** Keeps a number on one line with its unit. */
 function sentence(text: string): Markup {
-  return user(text.replaceAll(/(?<=\d) (?=(?:s|min|h|days)\b)/g, '\u00A0'))
+  return lines(text.replaceAll(/(?<=\d) (?=(?:s|min|h|days)\b)/g, '\u00A0'))
 }
 
 function contentsOf({ elections, jobs = [], spreads = [], cluster }: Overview): string {

@@ -1,0 +1,20 @@
+import { expect, test } from 'vitest'
+import type { BackendDescription } from '../../../url/description.ts'
+import { namedStore } from './store-name.ts'
+
+test.each<[BackendDescription, string]>([
+  [
+    { type: 'postgres', url: 'postgres://app:hunter2@db/shop', prefix: 'a' },
+    'postgres://app:***@db/shop, prefix a',
+  ],
+  [{ type: 'raft', peers: { a: 'a:7401', b: 'b:7401' }, secretFile: '/secret' }, 'raft a:7401 b:7401'],
+  [{ type: 'kubernetes', namespace: 'jobs' }, 'kubernetes, namespace jobs'],
+  [{ type: 'module', module: 'my-store', options: { key: 'hunter2' } }, 'module, module my-store'],
+])('names %j without its secrets', (description, name) => {
+  expect(namedStore(description, { flags: {}, env: {}, cwd: '/srv' })).toEqual({ name, flags: [] })
+})
+
+test('a command finds the configuration file from any folder', () => {
+  const input = { flags: { config: 'mandate.yml' }, env: {}, cwd: '/srv' }
+  expect(namedStore({ type: 'memory' }, input).flags).toEqual(['--config', '/srv/mandate.yml'])
+})

@@ -1,0 +1,33 @@
+/** Tells the reader of the dashboard which store it shows. */
+import { resolve } from 'node:path'
+import { printableUrl } from '../../../input/database-url.ts'
+import { hideSecrets } from '../../../input/secrets.ts'
+import { isEmbedded } from '../../../url/description.ts'
+import type { BackendDescription } from '../../../url/description.ts'
+import { storeFlags } from '../../config/config.ts'
+import type { ConfigInput } from '../../config/config.ts'
+
+export interface NamedStore {
+  /** Such as `postgres://app:***@db/shop, prefix shop`. */
+  readonly name: string
+  /** The flags that make a command act on this store. */
+  readonly flags: readonly string[]
+}
+
+/** Only these settings are shown, because others, such as the options of a module, may hold secrets. */
+const PLACES = new Set(
+  'module address endpoints servers discover cluster datacenter context namespace chroot prefix'.split(' '),
+)
+
+export function namedStore(description: BackendDescription, input: ConfigInput): NamedStore {
+  const peers = isEmbedded(description) ? Object.values(description.peers) : []
+  const start = 'url' in description ? printableUrl(description.url) : [description.type, ...peers].join(' ')
+  const places = Object.entries(description).flatMap(([key, value]) =>
+    PLACES.has(key) && value !== undefined ? `${key} ${hideSecrets(String(value))}` : [],
+  )
+  // The reader's shell is in another folder than this process.
+  const flags = storeFlags(input).map((word, at, all) =>
+    all[at - 1] === '--config' ? resolve(input.cwd, word) : word,
+  )
+  return { name: [start, ...places].join(', '), flags }
+}
