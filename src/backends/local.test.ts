@@ -207,6 +207,17 @@ onLinux('local on Linux', () => {
     await backend.close()
   })
 
+  it('creates a folder that other users cannot read, and leaves an existing one as it is', async () => {
+    chmodSync(folder, 0o750)
+    for (const [path, mode] of [
+      [join(folder, 'new'), 0o700],
+      [folder, 0o750],
+    ] as const) {
+      await createElection({ name: 'billing', backend: local({ folder: path }) }).lead(() => undefined)
+      expect(statSync(path).mode & 0o777).toBe(mode)
+    }
+  })
+
   it('creates no folder for an observer, which still sees a later leader', async () => {
     const missing = join(folder, 'missing')
     const [observer, candidate] = [local({ folder: missing }), local({ folder: missing })]

@@ -5,7 +5,6 @@ import { mysql } from '../backends/mysql.ts'
 import { postgres } from '../backends/postgres.ts'
 import { redis } from '../backends/redis.ts'
 import { DatabaseUrl } from './database-url.ts'
-import { ignoredKeys } from '../backends/database/url-warnings.ts'
 
 it.each([
   'postgres://app:aB/c@h/shop',
@@ -38,18 +37,17 @@ it.each([
   ...['postgres://h:5432/shop?role=app@corp', 'redis://h:6379?keyPrefix=a@b:'],
 ])('%s is accepted', (url) => expect(DatabaseUrl.parse(url)?.reveal()).toBe(url))
 
-it('warns about URL parameters that only the CLI reads, unless the options have the same values', async () => {
-  const database = 'postgres://127.0.0.1:1/shop?lease=5s&prefix=shop'
-  const reports: string[] = []
-  const backend = postgres({ database, onBackgroundFailure: ({ error }) => void reports.push(String(error)) })
-  await backend.start().catch(() => undefined)
-  await backend.close()
-  expect(reports.slice(0, 2)).toEqual([
-    expect.stringContaining('prefix=shop applies only'),
-    expect.stringContaining('lease= applies only'),
-  ])
-  expect(ignoredKeys({ database, prefix: 'shop', leaseMs: 5000 })).toEqual([])
-  expect(ignoredKeys({ database: 'redis://h?prefix=mandate' })).toEqual([])
+it.each([
+  'postgres://app:hunter2@a:5432,b:5432/shop',
+  'postgresql://a,b/shop?target_session_attrs=read-write',
+])('%s is refused because of its two hosts', (database) =>
+  expect(() => postgres({ database })).toThrow('name only one host'),
+)
+
+it('reads mariadb and valkey as the schemes of the servers that they replace', () => {
+  const schemes = ['mariadb://h', 'valkey://h', 'VALKEYS://h'].map((url) => DatabaseUrl.parse(url)?.scheme)
+  expect(schemes).toEqual(['mysql', 'redis', 'rediss'])
+  expect(String(DatabaseUrl.parse('valkeys://hunter2@h'))).not.toContain('hunter2')
 })
 
 it.each([
@@ -61,19 +59,6 @@ it.each([
 ])('refuses the URL %j without quoting it', (database) => {
   expect(() => postgres({ database })).toThrow(expect.objectContaining({ code: 'INVALID_OPTIONS' }))
   expect(() => postgres({ database })).not.toThrow('hunter2')
-})
-
-it('warns if the path of a Redis URL is not a number', () => {
-  expect(String(ignoredKeys({ database: 'redis://h/shop' }))).toContain('number of a database')
-  for (const database of ['redis://h', 'redis://h/', 'rediss://:a@h:1/2?family=0', 'redis://h?path=/a'])
-    expect(ignoredKeys({ database })).toEqual([])
-})
-
-it("warns about Prisma's schema parameter, unless the prefix names a schema", () => {
-  const database = 'postgres://h/shop?schema=staging'
-  expect(String(ignoredKeys({ database }))).toContain("'staging.mandate'")
-  expect(ignoredKeys({ database, prefix: 'staging.mandate' })).toEqual([])
-  expect(ignoredKeys({ database: 'postgres://h/shop?schema=public' })).toEqual([])
 })
 
 it.each([

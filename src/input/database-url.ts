@@ -1,15 +1,27 @@
 import { hidden, hideSecrets, isSecretName } from './secrets.ts'
 
-/** Errors never quote a URL that cannot be parsed, so they state the rules instead. */
-export const URL_RULES =
+const URL_RULES =
   'write scheme://user:password@host:port/name?key=value&key=value, without quotes or spaces around it; in its password, write / as %2F, # as %23, ? as %3F and % as %25; in an option, write @ as %40'
+const ONE_HOST =
+  'name only one host, because the client cannot choose among several: use an address that always leads to the primary'
+
+/** Errors never quote a URL that cannot be parsed, so they state the rules that it may have broken. */
+export const urlRules = (text: string): string => (hasUnreadHosts(text) ? ONE_HOST : URL_RULES)
+
+/** Servers that speak the protocol of another one. */
+const ALIASES: Readonly<Record<string, string>> = { mariadb: 'mysql', valkey: 'redis', valkeys: 'rediss' }
+
+function schemeOf(text: string): string {
+  const scheme = text.slice(0, text.indexOf(':')).toLowerCase()
+  return Object.hasOwn(ALIASES, scheme) ? ALIASES[scheme]! : scheme
+}
 
 /**
  * The URL of a database. It hides its secrets however it is printed: in a template, as JSON or by `console.log`.
  * Only `reveal()` returns the original text, which is meant for the database client.
  */
 export class DatabaseUrl {
-  /** In lower case, without the colon. */
+  /** In lower case, without the colon. An alias such as `valkey` is replaced with the scheme that clients know. */
   readonly scheme: string
   /** Everything before the first `?`. */
   readonly #address: string
@@ -17,7 +29,7 @@ export class DatabaseUrl {
   readonly #pairs: readonly string[]
 
   private constructor(address: string, pairs: readonly string[]) {
-    this.scheme = address.slice(0, address.indexOf(':')).toLowerCase()
+    this.scheme = schemeOf(address)
     this.#address = address
     this.#pairs = pairs
   }
@@ -98,17 +110,20 @@ function isSecret(pair: string): boolean {
 const LOGIN_AS_QUERY =
   /^[\w+]+:\/\/[^:/?]*:\d*[?#].*?(?<![?&][\w-]*(?:user|pass|name|options|host|ssl|path)[\w-]*=[^&]*)@(?=(?:[\w.%,:[\]-]*[\w\]])?(?:[/?]|$))/is
 
-/** The second and later hosts of a replica set. The clients of the three schemes named here take only one host. */
-const FURTHER_HOSTS =
-  /^((?!postgres|mysql|redis)[\w+]+:\/\/[^/?#]*?)(?:,(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?)+(?=[/?]|$)/i
+/** The second and later hosts of a replica set. */
+const FURTHER_HOSTS = /^([\w+]+:\/\/[^/?#]*?)(?:,(?:[\w.-]+|\[[\da-f:]+\])(?::\d+)?)+(?=[/?]|$)/i
+
+/** The clients of these schemes take only one host. */
+const hasUnreadHosts = (text: string): boolean =>
+  /^(postgres|mysql|redis)/.test(schemeOf(text)) && FURTHER_HOSTS.test(text)
 
 function isReadable(text: string): boolean {
   // `URL` needs exactly one host. If there is none, `pg` takes it from the query.
   const standard = text.replace('@/', '@host/').replace(FURTHER_HOSTS, '$1')
-  if (!/^[a-z]/i.test(text) || !URL.canParse(standard)) return false
+  if (!/^[a-z]/i.test(text) || !URL.canParse(standard) || hasUnreadHosts(text)) return false
   const { protocol, username, password, host, pathname, search, hash } = new URL(standard)
   if (protocol === 'local:') return true
-  const isRedis = protocol.startsWith('redis')
+  const isRedis = schemeOf(text).startsWith('redis')
   // A /, ? or # in the password has ended the address early, so part of the password would be the host.
   const isCut =
     hash.includes('@') ||

@@ -49,7 +49,7 @@ describe('the URL of a database', () => {
   })
 
   it('with an unknown scheme is refused because of the scheme, not its login', () => {
-    expect(() => parse('mariadb://app:s3cr-t@h/db')).toThrow("Unknown backend 'mariadb'")
+    expect(() => parse('oracle://app:s3cr-t@h/db')).toThrow("Unknown backend 'oracle'")
   })
 
   it('of a local folder has an absolute path, and no host', () => {

@@ -3,8 +3,9 @@
  * and `{ type: postgres, url: … }`. The parameters `lease` and `prefix` are ours, and the database client gets the
  * rest.
  */
+import { MAY_ONLY_READ } from '../backends/database/ignored-keys.ts'
 import type { Backend } from '../contract/backend.ts'
-import { DatabaseUrl, URL_RULES } from '../input/database-url.ts'
+import { DatabaseUrl, urlRules } from '../input/database-url.ts'
 import { nearestName } from '../errors/nearest-name.ts'
 import type { BackendContext, BackendKind } from './backend-kind.ts'
 import type { DatabaseDescription } from './description.ts'
@@ -20,6 +21,7 @@ interface Options extends Pick<BackendContext, 'onBackgroundFailure'> {
   readonly database: string
   readonly prefix?: string
   readonly leaseMs?: number
+  readonly [MAY_ONLY_READ]: boolean
 }
 
 interface Database extends Pick<BackendKind<DatabaseDescription>, 'type' | 'schemes' | 'doctor'> {
@@ -39,7 +41,7 @@ export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
   }),
   databaseKind({
     type: 'mysql',
-    schemes: ['mysql'],
+    schemes: ['mysql', 'mariadb'],
     create: async (options) => (await import('../backends/mysql.ts')).mysql(options),
     doctor: {
       facts: async ({ url }) => (await import('../backends/mysql/facts.ts')).mysqlFacts(url),
@@ -48,7 +50,7 @@ export const databaseKinds: readonly BackendKind<DatabaseDescription>[] = [
   }),
   databaseKind({
     type: 'redis',
-    schemes: ['redis', 'rediss'],
+    schemes: ['redis', 'rediss', 'valkey', 'valkeys'],
     create: async (options) => (await import('../backends/redis.ts')).redis(options),
     doctor: {
       facts: async ({ url }, signal) => (await import('../backends/redis/facts.ts')).redisFacts(url, signal),
@@ -73,7 +75,7 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
     fieldsOf: () => ({}),
     describe: (fields) => {
       const url = fields.text('url') ?? ''
-      if (DatabaseUrl.parse(url) === undefined) fields.problem(notUrl(url, URL_RULES))
+      if (DatabaseUrl.parse(url) === undefined) fields.problem(notUrl(url, urlRules(url)))
       return { type, url, ...present({ prefix: fields.text('prefix'), leaseMs: fields.duration('lease') }) }
     },
     leaseMs: ({ leaseMs = LEASE_MS }) => leaseMs,
@@ -87,12 +89,13 @@ function databaseKind({ type, schemes, create, doctor }: Database): BackendKind<
         return parsed === undefined ? {} : tlsOf(parsed)
       },
     },
-    create: ({ type: _type, url, ...options }, { onBackgroundFailure, warn }) => {
+    create: ({ type: _type, url, ...options }, { onBackgroundFailure, warn, mayOnlyRead = false }) => {
       return create({
         database: withoutKeys(url, OUR_KEYS),
         ...options,
         onBackgroundFailure,
         logger: { warn },
+        [MAY_ONLY_READ]: mayOnlyRead,
       })
     },
   }

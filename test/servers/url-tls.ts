@@ -59,6 +59,15 @@ export function testUrlTls(start: Start): void {
   })
 }
 
+export function testPreferredTls(start: Start): void {
+  it('uses TLS with sslmode=prefer exactly if the server offers it', async () => {
+    expect(await outcome(await start(), 'sslmode=prefer')).toBe('connected')
+    expect(await outcome(await start(certificateFor('other.example')), 'ssl-mode=PREFERRED')).toBe(
+      'connected',
+    )
+  })
+}
+
 export function testDemandedTls(start: Start): void {
   it('the log, status and doctor name the parameter that a server which demands TLS needs', async () => {
     const files = certificateFor('localhost')

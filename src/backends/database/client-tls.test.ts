@@ -3,7 +3,6 @@ import type { ConnectionOptions } from 'node:tls'
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { mongodbOptions, mysqlOptions, pgOptions, redisOptions } from './client-tls.ts'
-import { ignoredKeys } from './url-warnings.ts'
 
 it('gives ioredis timeouts and the family as numbers, and leaves out tls=false', () => {
   expect(redisOptions('redis://h/2?connectTimeout=10000&family=0&tls=false')).toEqual({
@@ -73,7 +72,14 @@ it('treats a missing file as an outage', () => {
   )
 })
 
-it('warns that a URL which only prefers TLS is not encrypted', () => {
-  expect(ignoredKeys({ database: 'mysql://h/db?ssl-mode=PREFERRED' })).toHaveLength(1)
-  expect(ignoredKeys({ database: 'mysql://h/db?ssl-mode=REQUIRED' })).toEqual([])
+it('gives ioredis a scheme that it knows, and keeps the TLS of valkeys', () => {
+  expect(redisOptions('valkey://h/2')).toEqual({ address: 'redis://h/2', options: {} })
+  expect(redisOptions('valkeys://h')).toEqual({ address: 'rediss://h', options: { tls: {} } })
+})
+
+it.each(['/run/my.sock', '(/run/my.sock)', '%2Frun%2Fmy.sock'])("reads Prisma's socket=%s", (socket) => {
+  expect(mysqlOptions(`mysql://h/db?socket=${socket}`)).toEqual({
+    uri: 'mysql://h/db',
+    socketPath: '/run/my.sock',
+  })
 })

@@ -7,7 +7,7 @@ import { randomUUID } from 'node:crypto'
 import { link, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import type { RecordStore } from '../../runtime/record-store/stored-records.ts'
-import { folderFailure, placeOf } from './folder.ts'
+import { folderFailure, placeOf, PRIVATE } from './folder.ts'
 
 /** A file is deleted once this many newer ones exist, so that a concurrent listing still finds a recent one. */
 const KEPT = 8
@@ -42,7 +42,7 @@ async function readNewest(path: string): Promise<Newest | null> {
 async function writeNext(path: string, text: string, expected: string | null): Promise<string | null> {
   const newest = await readNewest(path)
   if ((newest?.version ?? null) !== expected) return null
-  if (newest === null) await mkdir(path, { recursive: true })
+  if (newest === null) await mkdir(path, { recursive: true, mode: PRIVATE })
   const number = (newest?.number ?? 0) + 1
   if (!(await create(join(path, String(number)), text))) return null
   const numbers = await numbersIn(path)

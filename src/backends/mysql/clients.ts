@@ -8,7 +8,7 @@ import { loadMysql } from './load-client.ts'
 import type { SqlConnection } from '../database/sql-requests.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { HangingStatements } from './hanging-statements.ts'
-import { mysqlOptions } from '../database/client-tls.ts'
+import { withMysqlOptions, type MysqlUrlOptions } from '../database/client-tls.ts'
 import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 import { queryBy, withValues } from './query.ts'
 import { copierOf } from './pool.ts'
@@ -89,7 +89,11 @@ const ROWS_AS_TEXT = {
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   const hanging = new HangingStatements()
   if (isUrlSource(database))
-    return { isPool: true, connect: async (o) => byUrl(await urlFrom(database), hanging, o) }
+    return {
+      isPool: true,
+      connect: async (o) =>
+        withMysqlOptions(await urlFrom(database), (options) => byUrl(options, hanging, o)),
+    }
   const client = 'promise' in database ? database.promise() : database
   if ('getConnection' in client) {
     const copy = copierOf(client)
@@ -159,12 +163,11 @@ interface Address {
 }
 
 async function byUrl(
-  uri: string,
+  options: MysqlUrlOptions,
   hanging: HangingStatements,
   { signal, lost }: ConnectOptions,
 ): Promise<Connection> {
   const { createConnection } = await loadMysql()
-  const options = mysqlOptions(uri)
   let socket: Socket | undefined
   // `mysql2` never destroys a socket, so with an unresponsive server it would keep this process alive.
   const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
@@ -197,7 +200,7 @@ async function byUrl(
       // The value of `ssl` may hold a key or its passphrase.
       const reason = messageOf(error).replace(/^Unknown SSL profile.*/s, 'the value of ssl is not valid JSON')
       const forTls = '. For TLS write sslmode=verify-full'
-      const message = `mysql2 refuses the URL: ${reason}${/[?&]ssl=/.test(uri) ? forTls : ''}`
+      const message = `mysql2 refuses the URL: ${reason}${/[?&]ssl=/.test(options.uri) ? forTls : ''}`
       throw new MandateError('INVALID_OPTIONS', message, { option: 'database' })
     }
     socket.destroy()

@@ -1,5 +1,5 @@
 import type { StoreFacts } from '../../contract/store-facts.ts'
-import { mysqlOptions } from '../database/client-tls.ts'
+import { withMysqlOptions } from '../database/client-tls.ts'
 import { loadMysql } from './load-client.ts'
 
 const CACHED_LOGIN = {
@@ -10,7 +10,9 @@ const CACHED_LOGIN = {
 
 export async function mysqlFacts(uri: string): Promise<StoreFacts> {
   const { createConnection } = await loadMysql()
-  const connection = await createConnection({ ...mysqlOptions(uri), connectTimeout: 3000 })
+  const connection = await withMysqlOptions(uri, (options) =>
+    createConnection({ ...options, connectTimeout: 3000 }),
+  )
   try {
     const [rows] = await connection.query('select version() version, unix_timestamp(now(3)) * 1000 ms')
     const [row] = rows as { readonly version: string; readonly ms: string }[]

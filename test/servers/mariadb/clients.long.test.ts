@@ -42,6 +42,8 @@ const candidate = (database: MysqlDatabase, prefix: string, lease = leaseMs) =>
 
 const clients: Readonly<Record<string, () => Promise<MysqlDatabase> | MysqlDatabase>> = {
   'a URL': () => url,
+  "mariadb:// with Prisma's socket": () =>
+    `${urlOf('127.0.0.1:1').replace('mysql:', 'mariadb:')}?socket=${server.folder}/socket`,
   'a password, over TLS': () => `${url.replace('mandate@', 'shop:secret@')}?ssl={"rejectUnauthorized":false}`,
   'a pool': () => {
     // Settings that users may have for queries of their own.

@@ -1,6 +1,6 @@
 import { describe, onTestFinished } from 'vitest'
 import { MysqlServer, urlOf } from '../mysql.ts'
-import { testDemandedTls, testUrlTls, type Start } from '../url-tls.ts'
+import { testDemandedTls, testPreferredTls, testUrlTls, type Start } from '../url-tls.ts'
 
 const demanding =
   (statement: string): Start =>
@@ -17,5 +17,6 @@ const demanding =
 
 const forAccount = demanding('ALTER USER mandate REQUIRE SSL')
 testUrlTls(forAccount)
+testPreferredTls(forAccount)
 describe('for one account', () => testDemandedTls(forAccount))
 describe('for all accounts', () => testDemandedTls(demanding('SET GLOBAL require_secure_transport = ON')))

@@ -1,5 +1,6 @@
 /** The clients of applications: a pool, a client, or the function of the package `postgres`. */
 import { once } from 'node:events'
+import { createRequire } from 'node:module'
 import { createServer } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { inspect } from 'node:util'
@@ -131,8 +132,11 @@ describe('postgres()', () => {
     await client.end()
   })
 
-  it('counts no renewal inside a transaction of the application, and leads again after it', async () => {
-    const client = new Client({ connectionString: server.url })
+  it.each([
+    ['pg', Client],
+    ['pg 8.11', (createRequire(import.meta.url)('pg-oldest') as { Client: typeof Client }).Client],
+  ])('counts no renewal in a transaction of a client of %s, and leads again after it', async (_, Shared) => {
+    const client = new Shared({ connectionString: server.url })
     await client.connect()
     const election = candidate({ database: client, prefix: 'shared', leaseMs: 2000 })
     const leadership = await election.campaign()

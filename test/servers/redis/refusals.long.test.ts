@@ -1,8 +1,13 @@
 /** The errors for Redis' refusals. */
+import { Redis } from 'ioredis'
+import OldestRedis from 'ioredis-oldest'
+import { createClient } from 'redis'
+import { createClient as createOldestClient } from 'redis-oldest'
 import { afterEach, expect, it } from 'vitest'
 import type { Backend, BackgroundFailure } from '../../../src/contract/backend.ts'
-import { redis } from '../../../src/backends/redis.ts'
+import { redis, type RedisDatabase } from '../../../src/backends/redis.ts'
 import { createElection } from '../../../src/election/election.ts'
+import { createJobs } from '../../../src/jobs/index.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { rewritingProxy } from '../hosted-profile.ts'
 import { RedisServer } from '../redis.ts'
@@ -20,7 +25,7 @@ async function serverWith(...options: string[]): Promise<RedisServer> {
 
 const failures: BackgroundFailure[] = []
 
-function backendAt(database: string, leaseMs?: number): Backend {
+function backendAt(database: RedisDatabase, leaseMs?: number): Backend {
   failures.length = 0
   const backend = redis({ database, leaseMs, onBackgroundFailure: (failure) => failures.push(failure) })
   open.push(backend)
@@ -29,10 +34,6 @@ function backendAt(database: string, leaseMs?: number): Backend {
 
 const campaignAt = (database: string) =>
   createElection({ name: 'billing', backend: backendAt(database), candidate: { id: 'a' } }).campaign()
-
-const reported = async (text: RegExp): Promise<void> => {
-  await eventually(String(text), () => failures.some(({ error }) => text.test(String(error))) || undefined)
-}
 
 it('names the missing rights of a user, and needs no others', async () => {
   const server = await serverWith()
@@ -86,17 +87,57 @@ it('reports that a node of a cluster needs another client', async () => {
   await expect(campaignAt(node.url)).rejects.toThrow(/MOVED.*Cluster/)
 })
 
-it('warns of a policy that drops elections, and works with a full memory', async () => {
-  const server = await serverWith('--maxmemory', '3mb', '--maxmemory-policy', 'allkeys-lru')
+type Selecting = { select(db: number): Promise<unknown>; quit(): Promise<unknown> }
+
+const leadOnce = (backend: Backend) => createElection({ name: 'billing', backend }).lead(() => 'led')
+
+it('refuses a policy that evicts its keys at startup, unless the risk is accepted', async () => {
+  const server = await serverWith('--maxmemory-policy', 'allkeys-lru')
+  const started = backendAt(server.url, 500)
+  expect(await leadOnce(started), 'without a limit nothing is evicted').toBe('led')
+  await server.operator.config('SET', 'maxmemory', '50mb')
+  await server.operator.call('CLIENT', 'KILL', 'TYPE', 'normal')
+  expect(await leadOnce(started)).toBe('led')
+
+  const refusal = { code: 'INVALID_OPTIONS', details: { option: 'acceptEviction' } }
+  const backend = backendAt(server.url, 500)
+  await expect(leadOnce(backend)).rejects.toMatchObject(refusal)
+  const jobs = createJobs({ name: 'jobs', backend, logger: false })
+  open.push(jobs)
+  await expect(jobs.run('invoices', Date.now(), () => 'ran')).rejects.toMatchObject(refusal)
+  await expect(backend.listElections!()).resolves.toBeDefined()
+
+  expect(await leadOnce(backendAt(`${server.url}?accept-eviction=true`, 500))).toBe('led')
+  const accepting = redis({ database: server.url, leaseMs: 500, acceptEviction: true })
+  open.push(accepting)
+  expect(await leadOnce(accepting)).toBe('led')
+})
+
+it.each<[string, (url: string) => Promise<RedisDatabase & Selecting>]>([
+  ['ioredis', async (url) => new Redis(url)],
+  ['ioredis 5.0', async (url) => new (OldestRedis as unknown as typeof Redis)(url)],
+  ['redis', (url) => createClient({ url }).connect()],
+  ['redis 4.7', (url) => createOldestClient({ url }).connect()],
+])('refuses a client of %s that has selected another database than its options name', async (_, connect) => {
+  const database = await connect(`${(await serverWith()).url}/1`)
+  open.push({ close: () => database.quit() })
+  await database.select(2)
+  const backend = backendAt(database, 500)
+  await expect(leadOnce(backend)).rejects.toThrow(/selected database 2, .* in database 1/)
+  await database.select(1)
+  expect(await leadOnce(backend)).toBe('led')
+})
+
+it("starts on Redis's default settings, also as valkey://, and works with a full memory", async () => {
+  const server = await serverWith()
   const leaseMs = 500
   const election = createElection({
     name: 'billing',
-    backend: backendAt(server.url, leaseMs),
+    backend: backendAt(server.url.replace('redis:', 'valkey:'), leaseMs),
     candidate: { id: 'a' },
   })
   const leadership = await election.campaign()
-  await reported(/maxmemory-policy is allkeys-lru/)
-  await server.operator.config('SET', 'maxmemory-policy', 'noeviction')
+  await server.operator.config('SET', 'maxmemory', '3mb')
   const fill = async (): Promise<void> => {
     for (let key = 0; ; key++) await server.operator.set(`filler:${key}`, 'x'.repeat(10_000))
   }
