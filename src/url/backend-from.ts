@@ -15,5 +15,5 @@ export async function backendFrom(
 ): Promise<Backend<Guarantee>> {
   return description.type === 'module'
     ? moduleFrom(description, context)
-    : createBuiltIn(description, { ...context, mayOnlyRead: true })
+    : createBuiltIn(description, context)
 }

@@ -104,7 +104,7 @@ describe('the URL of a database', () => {
     expect(await warningsOf('postgres://h/db?prefix=a&lease=5s&prefix=b&lease=5s')).toEqual([
       expect.stringContaining("'prefix' has several values"),
     ])
-    expect(await warningsOf('local:///run/f?prefix=shop')).toEqual([expect.stringContaining('no effect')])
+    await expect(warningsOf('local:///run/f?prefix=shop')).rejects.toThrow('no effect with local://')
     expect(await warningsOf('postgres://h/db?leaseMss=5000&Lease=5s&prefx=a')).toEqual([
       expect.stringMatching(/^'leaseMss' .*did you mean 'lease'/),
       expect.stringMatching(/^'Lease' .*did you mean 'lease'/),

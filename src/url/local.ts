@@ -1,13 +1,15 @@
 /** `local:///run/billing?lease=10s`, and `{ type: local, url: … }`. */
 import { existsSync } from 'node:fs'
 import { normalize } from 'node:path'
+import { MandateError } from '../errors.ts'
 import { DatabaseUrl, isDecodable } from '../input/database-url.ts'
 import type { BackendKind } from './backend-kind.ts'
 import { misspeltKeys } from './database.ts'
 import type { LocalDescription } from './description.ts'
 import { present } from './fields.ts'
 
-const IGNORED_PREFIX = "'prefix' has no effect with local://: give each application a folder of its own"
+const IGNORED_PREFIX =
+  "'prefix' has no effect with local://. To keep the elections where they are, remove it. To move them, stop all replicas first, and give each application a folder of its own"
 
 export const localKind: BackendKind<LocalDescription> = {
   type: 'local',
@@ -26,14 +28,15 @@ export const localKind: BackendKind<LocalDescription> = {
   leaseMs: ({ leaseMs = 10_000 }) => leaseMs,
   // A third of the lease passes between two renewals.
   times: (_description, leaseMs) => ({ leastRemainingMs: 0.6 * leaseMs }),
-  warnings: ({ url, prefix }) =>
-    prefix === undefined ? misspeltKeys(url, { hasClient: false }) : [IGNORED_PREFIX],
+  warnings: ({ url }) => misspeltKeys(url, { hasClient: false }),
   doctor: {
     // A folder that root creates would lock the job's user out.
     electionToRead: ({ url }, test) =>
       process.geteuid?.() === 0 && !existsSync(folderOf(url)) ? test : undefined,
   },
-  create: async ({ url, leaseMs }, { onBackgroundFailure, warn }) => {
+  create: async ({ url, leaseMs, prefix }, { onBackgroundFailure, warn, mayOnlyRead }) => {
+    if (prefix !== undefined && mayOnlyRead !== true)
+      throw new MandateError('INVALID_OPTIONS', IGNORED_PREFIX, { option: 'prefix', value: prefix })
     const { local } = await import('../backends/local.ts')
     return local({ folder: folderOf(url), leaseMs, onBackgroundFailure, logger: { warn } })
   },

@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
+import { readerOf } from '../../cli/diagnosis/read-only-backend.ts'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { createElection } from '../../election/election.ts'
-import { backendFrom } from '../../url/backend-from.ts'
 import { backendFromUrl } from '../../url/index.ts'
 import { mongodb } from '../mongodb.ts'
 import { mysql } from '../mysql.ts'
@@ -34,11 +34,11 @@ describe.each([
   })
 })
 
-it('backendFromUrl refuses at once, and the CLI only when it campaigns', async () => {
+it('backendFromUrl refuses at once, and a reading command only if it campaigns', async () => {
   const url = 'postgres://127.0.0.1:1/shop?schema=staging'
   await expect(backendFromUrl(url)).rejects.toThrow(KEEPS_FIRST)
   await expect(backendFromUrl(`${url}&prefix=mandate`)).resolves.toBeDefined()
-  const backend = await backendFrom({ type: 'postgres', url }, { onBackgroundFailure() {}, warn() {} })
+  const backend = await readerOf({ type: 'postgres', url })
   await expect(campaignOn(backend)).rejects.toThrow(KEEPS_FIRST)
 })
 
