@@ -66,7 +66,6 @@ describe('a leader that resigns and campaigns again', () => {
     readonly hasNotifications?: boolean
     readonly isAsked?: boolean
     readonly isJob?: boolean
-    readonly isUrgent?: boolean
     readonly isAlone?: boolean
   }
 
@@ -79,20 +78,12 @@ describe('a leader that resigns and campaigns again', () => {
     [1000, 'standbys poll, but it has led no longer than that', { ledMs: 1000 }],
     [3100, 'an operator has asked, however briefly it has led', { ledMs: 1000, isAsked: true }],
     [100, 'it does not matter who leads, as with a job', { ledMs: 5000, isJob: true }],
-    [30, 'other work waits for it', { ledMs: 5000, isUrgent: true }],
   ])('leaves %i ms to a standby if %s', async ([waitMs, , term]) => {
-    const {
-      ledMs,
-      hasNotifications = false,
-      isAsked = false,
-      isJob = false,
-      isAlone = false,
-      isUrgent,
-    } = term
+    const { ledMs, hasNotifications = false, isAsked = false, isJob = false, isAlone = false } = term
     const { clock, start, within } = scene({ hasNotifications })
     const [a, b] = [start('a', 30_000), start('b', 30_000)]
     const election = a.election('job')
-    const options = { [HINTS]: { takesTurns: !isJob, isUrgent }, onHandoverRequest: () => undefined }
+    const options = { [HINTS]: { takesTurns: !isJob }, onHandoverRequest: () => undefined }
     const leadership = await within(50, election.campaign(options))
     const { token } = leadership
     if (!isAlone) void b.election('job').campaign()
