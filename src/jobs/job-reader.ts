@@ -4,6 +4,7 @@
  */
 import { backOffMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
+import type { MemoTexts } from './hold-election.ts'
 import type { JobDeps } from './job-deps.ts'
 import { RETRY_MS } from './memos.ts'
 import type { StoredJob } from './stored-job.ts'
@@ -17,6 +18,12 @@ export class JobReader {
     this.#closing = closing
   }
 
+  /** The elections whose memos `readForUpdate` reads. A request that asked for forbidden ones would fail as a whole. */
+  get memos(): readonly string[] {
+    const { election, controls, oldSchedule } = this.#deps
+    return controls.isDenied ? [] : [election.name, controls.election, oldSchedule.election]
+  }
+
   readRecord(): Promise<StoredJob> {
     return this.#deps.record.read(this.#closing)
   }
@@ -25,9 +32,12 @@ export class JobReader {
     return this.#withSharedMemos(this.readRecord())
   }
 
-  /** Reads everything in order to change the record. Call it after winning the election. */
-  readForUpdate(): Promise<StoredJob> {
-    return this.#withSharedMemos(this.#deps.record.readForUpdate(this.#closing))
+  /** Reads everything in order to change the record, unless the win has done so. Call it after winning the election. */
+  async readForUpdate(texts: MemoTexts): Promise<StoredJob> {
+    const { election, record, controls, oldSchedule } = this.#deps
+    const reading = record.readForUpdate(this.#closing, texts.get(election.name))
+    const areCurrent = [controls, oldSchedule].every((copy) => copy.isCurrent(texts.get(copy.election)))
+    return areCurrent ? record.remember(oldSchedule.mergeInto(await reading)) : this.#withSharedMemos(reading)
   }
 
   /** Retries until the store answers. Resolves with undefined if the job is closed first. */

@@ -15,6 +15,8 @@ const REFUSED_POLL_MS = 60_000
 export interface Polled {
   /** Sends a new request. Never rejects. */
   read(): Promise<void>
+  /** Takes the text of a notice, which saves the read after that writer's release. */
+  hear(text: string): void
   /** How the latest request went. */
   state(): 'read' | 'failed' | 'refused'
 }
@@ -34,9 +36,10 @@ export async function pollControls(
   let released = deferred<true>()
   // A failing request may break its connection, which wakes the listeners, so only the poll may repeat it.
   const listener = (): void => void (polled.state() === 'read' && released.resolve(true))
+  const o = { signal, onWrite: (text: string) => polled.hear(text) }
   let notices: ReleaseNotices | undefined
   for (let polls = 1; !signal.aborted; polls++) {
-    notices ??= await memo.onRelease?.(election, listener, { signal }).catch(() => undefined)
+    notices ??= await memo.onRelease?.(election, listener, o).catch(() => undefined)
     const ms = polled.state() === 'refused' ? Math.max(pollMs, REFUSED_POLL_MS) : pollMs
     const isReleased = await answerWithin(released.promise, false, { clock: env.clock, ms, signal })
     released = deferred()

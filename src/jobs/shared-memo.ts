@@ -55,8 +55,11 @@ export class SharedMemo<Change> {
   async #writeAll(): Promise<void> {
     this.#isWriting = true
     while (this.#waiting.size > 0) {
+      const { name } = this.#election
       try {
-        await holdElection(this.#backend, this.#election, {}, ({ token }) => this.#write(token))
+        await holdElection(this.#backend, this.#election, { memos: [name] }, ({ token }, texts) =>
+          this.#write(token, texts.get(name)),
+        )
       } catch (error) {
         for (const { written } of this.#waiting) written.reject(error)
         this.#waiting.clear()
@@ -65,8 +68,8 @@ export class SharedMemo<Change> {
     this.#isWriting = false
   }
 
-  async #write(token: bigint): Promise<void> {
-    const from = await this.#read()
+  async #write(token: bigint, text: string | null | undefined): Promise<void> {
+    const from = text === undefined ? await this.#read() : text
     const updates = [...this.#waiting]
     if (updates.length === 0) return
     const changes = updates.map(({ change }) => change)

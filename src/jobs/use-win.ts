@@ -5,6 +5,7 @@ import type { Agenda } from './agenda.ts'
 import { withoutTriggers } from './controls.ts'
 import { decide } from './decide.ts'
 import type { RunId } from './facts.ts'
+import type { MemoTexts } from './hold-election.ts'
 import type { JobDeps } from './job-deps.ts'
 import type { JobReader } from './job-reader.ts'
 import type { Listing } from './listing.ts'
@@ -31,9 +32,9 @@ interface Winner {
  * compare-and-set on the record as it was read here, so of two replicas that have read the same record, only one gets to
  * call the work.
  */
-export async function useWin(job: Winner, leadership: HeldLeadership): Promise<void> {
+export async function useWin(job: Winner, leadership: HeldLeadership, texts: MemoTexts): Promise<void> {
   const { deps, agenda, listing } = job
-  await job.reader.readForUpdate()
+  await job.reader.readForUpdate(texts)
   const next = nextRun(job)
   if (next?.kind === 'tick' && leadership.isValid() && !(await claimFromOldSchedule(job, next.tick))) return
   // If the lease has ended during these reads, an open run in the record may belong to a healthy successor, and

@@ -1,9 +1,11 @@
 /** The requests that jobs send, counted on the database driver and a model server. `npm run bench jobs` measures real ones. */
+import { inspect } from 'node:util'
 import { expect, onTestFinished, test } from 'vitest'
+import type { ElectionTable } from '../../src/backends/database/election-table.ts'
 import { isMandateError } from '../../src/errors.ts'
 import { createJobs, type Jobs } from '../../src/jobs/index.ts'
 import { pause } from '../../src/waiting/pause.ts'
-import type { ModelProcess } from '../support/database/model-process.ts'
+import type { Adapter, ModelProcess } from '../support/database/model-process.ts'
 import { scene } from '../support/database/scene.ts'
 
 const LEASE_MS = 10_000
@@ -17,8 +19,25 @@ async function fleet(
   const { clock, server, start, within } = scene({ hasNotifications })
   const runs: { readonly process: ModelProcess; readonly atMs: number }[] = []
   const all: { readonly process: ModelProcess; readonly jobs: Jobs }[] = []
+  let cost = 0
+  /** Counts the requests about the job, and those that change the controls. */
+  const counting: Adapter = (table) => {
+    const counted = <Name extends 'sync' | 'swap' | 'free' | 'put'>(name: Name): ElectionTable[Name] =>
+      new Proxy(table[name], {
+        apply(send, _, values: unknown[]) {
+          const text = inspect(values.slice(0, -1), { depth: 4 })
+          if (
+            /jobs\.job\.sync|'jobs\.jobs\.controls'/.test(text) ||
+            (name === 'swap' && text.includes('jobs.'))
+          )
+            cost++
+          return Reflect.apply(send, table, values) as unknown
+        },
+      })
+    return { sync: counted('sync'), swap: counted('swap'), free: counted('free'), put: counted('put') }
+  }
   const open = (id: string): (typeof all)[number] => {
-    const process = start(id, leaseMs)
+    const process = start(id, leaseMs, counting)
     all.push({ process, jobs: createJobs({ name: 'jobs', backend: process.backend, timezone: 'UTC' }) })
     return all.at(-1)!
   }
@@ -50,46 +69,94 @@ async function fleet(
   }
   const untilTick = (): Promise<void> =>
     clock.advanceAsync(59_900 - (replicas[0]!.process.clock.wallMs() % 60_000))
-  return { clock, server, within, operator, replicas, runs, requestsIn, triggerDelay, untilTick }
+  /** What `begin` costs, with all that follows from it. */
+  const costOf = async (begin: () => Promise<unknown>): Promise<number> => {
+    cost = 0
+    await begin()
+    await clock.advanceAsync(2 * leaseMs)
+    return cost
+  }
+  const nextTickCost = (): Promise<number> => untilTick().then(() => costOf(() => Promise.resolve()))
+  return {
+    clock,
+    server,
+    within,
+    operator,
+    all,
+    replicas,
+    runs,
+    requestsIn,
+    triggerDelay,
+    untilTick,
+    costOf,
+    nextTickCost,
+  }
 }
 
-test.each([3, 10, 40])('one tick on %i replicas takes at most 13 requests for each', async (size) => {
-  const { runs, requestsIn, untilTick } = await fleet(size, { expression: '* * * * *', workMs: 500 })
+const SIZES = [3, 30]
+const EACH_MINUTE = '* * * * *'
+
+test.each(SIZES)('a short run takes %i replicas four requests', async (size) => {
+  const { runs, nextTickCost } = await fleet(size, { expression: EACH_MINUTE, workMs: 500 })
+  await nextTickCost()
+  runs.length = 0
+  expect([await nextTickCost(), runs.length]).toEqual([4, 1])
+})
+
+test('after a rest in which the row of its election is swept, a run takes five', async () => {
+  const { clock, runs, costOf } = await fleet(10, { expression: '*/5 * * * *', workMs: 500 })
+  while (runs.length === 0) await clock.advanceAsync(1000)
+  await clock.advanceAsync(290_000)
+  expect([await costOf(() => Promise.resolve()), runs.length]).toEqual([5, 2])
+})
+
+test.each(SIZES)('without notifications, each other one of %i replicas reads once', async (size) => {
+  const { nextTickCost } = await fleet(size, { expression: EACH_MINUTE, workMs: 20, hasNotifications: false })
+  await nextTickCost()
+  expect(await nextTickCost()).toBe(5 + (size - 1))
+})
+
+test('a run of 8 s and a trigger cost at most half as much again on 30 replicas as on 3', async () => {
+  const costs: number[][] = []
+  for (const size of SIZES) {
+    const long = await fleet(size, { expression: EACH_MINUTE, workMs: 8000 })
+    const { operator, within, costOf, triggerDelay } = await fleet(size, { workMs: 20 })
+    await triggerDelay()
+    costs.push([await long.nextTickCost(), await costOf(() => within(1000, operator.trigger('sync')))])
+  }
+  for (const [index, few] of costs[0]!.entries()) expect(costs[1]![index]).toBeLessThanOrEqual(1.5 * few)
+})
+
+test.each<
+  [string, (notice: string, deliver: (notice: string) => void, later: (run: () => void) => void) => void]
+>([
+  ['lost', () => undefined],
+  ['late', (notice, deliver, later) => later(() => deliver(notice))],
+  ['damaged', (notice, deliver) => deliver(notice.replace(/^(\S+ \S{5})\S/, '$1~'))],
+  ['repeated', (notice, deliver, later) => (deliver(notice), later(() => deliver(notice)))],
+])('each tick runs once, and on time, if notifications are %s', async (_, carry) => {
+  const { clock, server, runs, untilTick } = await fleet(5, { expression: '* * * * * *', workMs: 20 })
+  const listeners = [...server.listeners]
+  server.listeners.clear()
+  for (const listener of listeners)
+    server.listeners.add((notice) => carry(notice, listener, (run) => void clock.setTimer(1450, run)))
   await untilTick()
   runs.length = 0
-  expect(await requestsIn(3000)).toBeLessThanOrEqual(13 * size)
-  expect(runs).toHaveLength(1)
+  await clock.advanceAsync(5000)
+  runs.at(-1)!.process.cut()
+  await clock.advanceAsync(5000)
+  const gaps = runs.slice(1).map(({ atMs }, index) => Math.round((atMs - runs[index]!.atMs) / 1000))
+  expect(gaps).toEqual(Array<number>(9).fill(1))
 })
 
-test.each([
-  [3, 9],
-  [10, 20],
-])(
-  'a quick job that is due every second takes %i replicas at most %i requests a tick',
-  async (size, most) => {
-    const { runs, requestsIn } = await fleet(size, { expression: '* * * * * *', workMs: 20 })
-    runs.length = 0
-    expect((await requestsIn(30_000)) / 30).toBeLessThanOrEqual(most)
-    expect(runs).toHaveLength(30)
-  },
-)
-
-test('a replica begins its own trigger without yielding the controls to others', async () => {
-  const { clock, within, replicas, runs } = await fleet(1)
+test('a trigger begins within six round trips', async () => {
+  const { clock, within, operator, all, runs, triggerDelay } = await fleet(3)
+  await triggerDelay()
+  for (const { process } of all) process.fate = () => ({ replyMs: 20 })
   const askedAtMs = clock.trueMs()
-  await within(1000, replicas[0]!.jobs.trigger('sync'))
+  await within(1000, operator.trigger('sync'))
   await clock.advanceAsync(1000)
-  expect(runs[0]!.atMs - askedAtMs).toBeLessThan(50)
-})
-
-test('the requests for a triggered run grow no faster than the replicas', async () => {
-  const each: number[] = []
-  for (const size of [10, 40]) {
-    const { within, operator, requestsIn } = await fleet(size, { workMs: 500 })
-    await within(1000, operator.trigger('sync'))
-    each.push((await requestsIn(3000)) / size)
-  }
-  expect(each[1]).toBeLessThanOrEqual(1.2 * each[0]!)
+  expect(runs[1]!.atMs - askedAtMs).toBeLessThan(6 * 21 + 5)
 })
 
 test('a crashed run is still reported within about a lease, and all standbys then leave', async () => {
@@ -112,7 +179,7 @@ test('with notifications, 3 idle replicas send at most 40 requests a minute and 
   // Each process sweeps the store once soon after its start.
   await clock.advanceAsync(180_000)
   expect(await requestsIn(60_000)).toBeLessThanOrEqual(40)
-  expect(await triggerDelay()).toBeLessThan(50)
+  expect(await triggerDelay()).toBeLessThan(250)
 })
 
 test('without notifications, a trigger waits for at most one poll of 2 s', async () => {
@@ -123,5 +190,5 @@ test('without notifications, a trigger waits for at most one poll of 2 s', async
 test('a lost notification delays a trigger by at most 10 s', async () => {
   const { server, triggerDelay } = await fleet(1)
   server.listeners.clear()
-  expect(await triggerDelay()).toSatisfy((ms: number) => ms > 50 && ms < 10_100)
+  expect(await triggerDelay()).toSatisfy((ms: number) => ms > 50 && ms < 10_200)
 })

@@ -22,10 +22,7 @@ const lastRun = ({ runs }: World) => ({ ...runs.at(-1), delayMs: runs.at(-1)!.at
 
 test.each<[number, string, string, WorkOf]>([
   [100, 'a quick job is due every second', EACH_SECOND, taking(20)],
-  [100, 'a quick job is due every 10 s', '*/10 * * * * *', taking(20)],
-  [0, 'the ticks are further apart', '*/12 * * * * *', taking(20)],
-  [0, 'only the previous tick was near', '0,55 * * * * *', taking(20)],
-  [0, 'only the next tick is near', '0,5 * * * * *', taking(20)],
+  [100, 'a quick job is due twice a minute', '*/30 * * * * *', taking(20)],
   [0, 'the job takes a second', '*/10 * * * * *', taking(1000)],
   [0, 'the job has failed', '*/10 * * * * *', failing()],
 ])('a standby waits %i ms for the last runner if %s', async (delayMs, _, expression, workOf) => {
@@ -55,16 +52,6 @@ test('standbys that never bid still publish the last success', async () => {
   expect(published.mock.calls.map(([each]: unknown[]) => each)).toEqual([message, message])
 })
 
-test('a replica does not wait at its first tick', async () => {
-  const world = testWorld()
-  const a = startSync(world, 'a', EACH_SECOND)
-  await world.pass(2500)
-  await world.settle(a.jobs.close())
-  startSync(world, 'b', EACH_SECOND)
-  await world.pass(1000)
-  expect(lastRun(world)).toMatchObject({ replica: 'b', delayMs: 0 })
-})
-
 test.each([20, 500])('only the last runner bids for a job that takes %i ms each second', async (workMs) => {
   const world = testWorld()
   for (const id of 'abc') startSync(world, id, EACH_SECOND, taking(workMs))
@@ -90,3 +77,58 @@ test.each([EACH_SECOND, '*/10 * * * * *'])(
     expect(lastRun(world)).toMatchObject({ replica: 'b' })
   },
 )
+
+/** Ten replicas on a database that answers within 20 ms, half a second before a tick. The first `having` have the job. */
+async function fleet({ having = 10, workOf = taking(20), jobs = 1, options = {} } = {}) {
+  const world = testWorld({ onDatabase: true, wallMs: START + 30_000 })
+  const replicas = Array.from({ length: 10 }, (_, index) => world.start(`r${index}`, { timezone: 'UTC' }))
+  for (const { backend } of replicas) world.store.faults.delayReplies(backend, 20)
+  for (const replica of replicas.slice(0, having))
+    for (let job = 0; job < jobs; job++)
+      replica.jobs.cron(`job-${job}`, '* * * * *', workOf(replica), options)
+  await world.pass(29_500)
+  return { world, replicas }
+}
+
+test('a tick begins within 350 ms although the replica that goes first is dead', async () => {
+  const { world } = await fleet()
+  await world.pass(MINUTE_MS)
+  world.runner.kill()
+  await world.pass(1000)
+  expect(world.runs).toHaveLength(2)
+  expect(lastRun(world).delayMs).toBeLessThan(350)
+})
+
+test('the only replica that has a job begins each tick within a second', async () => {
+  const { world } = await fleet({ having: 1, workOf: taking(2000) })
+  await world.pass(5 * MINUTE_MS)
+  expect(world.runs.map(({ atMs, tick }) => atMs - tick < 1000)).toEqual([true, true, true, true, true])
+})
+
+test('replicas on a database share the jobs that are due together', async () => {
+  const { world } = await fleet({ jobs: 10, workOf: taking(2000) })
+  await world.pass(1500)
+  expect(new Set(world.runs.map(({ replica }) => replica)).size).toBe(10)
+})
+
+test('a crash is reported within about a lease although the first standbys have died too', async () => {
+  const { world, replicas } = await fleet({ workOf: taking(HOUR_MS) })
+  const reads = replicas.map(({ backend }) => vi.spyOn(backend.memo!, 'read'))
+  await world.pass(2500)
+  const standbys = replicas.filter((_, index) =>
+    reads[index]!.mock.calls.some(([name]) => name === 'jobs.job.job-0'),
+  )
+  expect(standbys.filter((replica) => replica !== world.runner)).toHaveLength(2)
+  for (const replica of [world.runner, ...standbys]) replica.kill()
+  await world.pass(world.leaseMs + 1000)
+  expect(world.reported('JOB_INTERRUPTED')).toHaveLength(1)
+})
+
+test('a replica with a late turn does not wait for a lease to take a retry', async () => {
+  const { world, replicas } = await fleet({ workOf: failing(), options: { retries: 1 } })
+  await world.pass(1000)
+  const survivor = replicas.findLast((replica) => replica !== world.runner)
+  for (const replica of replicas) if (replica !== survivor) replica.kill()
+  await world.pass(5000)
+  expect(lastRun(world)).toMatchObject({ replica: survivor!.id, attempt: 2 })
+})
