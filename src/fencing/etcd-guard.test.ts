@@ -75,7 +75,7 @@ it.each(['http://one:65536', 'http://user:secret@one:2379', 'one:2379', 'http://
 it.each([
   [[{ put: 'billing/last', value: '1' }], "a key outside of 'billing/'"],
   [[{ put: 'last', value: 17 }], 'a list such as'],
-  [[{ set: 'last', value: '1' }], 'a list such as'],
+  [[{ set: 'last', value: '1' }], 'would ignore set'],
   [{ put: 'last', value: '1' }, 'a list such as'],
 ])('refuses %j, and sends nothing', async (writes, message) => {
   const { guard, sent } = guardWith(broken('ECONNREFUSED'))
@@ -161,15 +161,10 @@ it('sends waiting writes to the next endpoint when the first one fails', async (
   expect(results.filter(({ status }) => status === 'rejected').length).toBeLessThanOrEqual(65)
 })
 
-it('warns once of an unknown field in a write', async () => {
-  const warn = vi.spyOn(process, 'emitWarning').mockReturnValue()
-  onTestFinished(() => warn.mockRestore())
+it('refuses an unknown field in a write', async () => {
   const { guard } = guardWith(() => Response.json({ header: { revision: '9' }, succeeded: true }))
   const tree = { delete: 'state/', prefix: true }
-  await guard.write(fence, [tree, tree, { put: 'last', value: '1' }])
-  expect(warn.mock.calls.map(([text]) => text)).toEqual([
-    expect.stringContaining('ignores prefix in a write'),
-  ])
+  await expect(guard.write(fence, [tree])).rejects.toThrow('would ignore prefix in a write')
 })
 
 it('leaves nothing on a signal that many writes share', async () => {
