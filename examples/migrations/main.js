@@ -1,5 +1,5 @@
 import { createElection } from 'mandate'
-import { fenceOf, postgresGuard } from 'mandate/fencing'
+import { postgresGuard } from 'mandate/fencing'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
 
@@ -13,12 +13,9 @@ const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
 const guard = postgresGuard({ elections: prefix, pool })
 const election = createElection({ name: 'migrations', backend: postgres({ database: pool, prefix }) })
 
-async function migrate(leadership) {
-  const client = await pool.connect()
-  try {
-    await client.query('BEGIN')
-    // The check comes before the read, so that no other replica can migrate between the read and the commit.
-    await guard.check(client, fenceOf(leadership))
+// The token is checked before the read, so that no other replica can migrate between the read and the commit.
+const migrate = (leadership) =>
+  guard.transaction(leadership, async (client) => {
     await client.query('CREATE TABLE IF NOT EXISTS migrations (number int PRIMARY KEY)')
     const { rows } = await client.query('SELECT number FROM migrations')
     const isDone = new Set(rows.map(({ number }) => number))
@@ -28,12 +25,7 @@ async function migrate(leadership) {
       await client.query('INSERT INTO migrations VALUES ($1)', [number])
       console.log(`${process.pid} made migration ${number}`)
     }
-    await client.query('COMMIT')
-  } finally {
-    // Closing the connection rolls back whatever was not committed.
-    client.release(true)
-  }
-}
+  })
 
 // Each replica leads once, one after the other. The first one migrates, and the others find nothing to do.
 // A migration cannot be aborted. So a replica that loses its leadership waits for it, for an hour at most.

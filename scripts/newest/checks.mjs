@@ -105,9 +105,9 @@ const ORMS = {
 }
 
 function fencingSteps() {
-  const rows = [...read(root, 'docs/guides/fencing.md').matchAll(/^\| (.+) \| `(await .+)` \|$/gm)]
+  const rows = [...read(root, 'docs/reference/guards.md').matchAll(/^\| (.+) \| `(await .+)` \|$/gm)]
   const libraries = rows.map(([, library]) => library).join(', ')
-  if (libraries !== Object.keys(ORMS).join(', ')) throw new Error(`ORMS must match the guide: ${libraries}`)
+  if (libraries !== Object.keys(ORMS).join(', ')) throw new Error(`ORMS must match the manual: ${libraries}`)
   return rows.flatMap(([, library, statement]) =>
     ORMS[library].map(([orm, ...packages]) => ({
       name: `the fencing statement on ${orm} (${packages[0]})`,

@@ -1,4 +1,4 @@
-/** The guard's statement in the transactions of real ORMs, written as docs/guides/fencing.md shows it. */
+/** The guard's statement in the transactions of real ORMs, written as docs/reference/guards.md shows it. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import knex from 'knex'
