@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import type { RequestListener } from 'node:http'
+import { createSecureServer as createHttp2Server } from 'node:http2'
 import { createServer as createSecureServer } from 'node:https'
-import type { AddressInfo } from 'node:net'
+import { createServer as createTcpServer, type AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { Authority } from '../integration/authority.ts'
@@ -97,6 +98,38 @@ test('accepts a certificate for the name of a Service on loopback', async () => 
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => server.close().closeAllConnections())
   const probe = `https://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`
+  const { serve, url } = await startSidecar(['--health-url', probe, ...quick, ...generous])
+  await answers(serve, url, '/leader', led)
+})
+
+test('checks a program that speaks only HTTP/2', async () => {
+  const { certFile, keyFile } = new Authority(join(stage.folder, 'ca')).issue('billing.jobs.svc')
+  let code: number | undefined
+  const server = createHttp2Server(
+    { cert: readFileSync(certFile), key: readFileSync(keyFile) },
+    (_, response) => {
+      if (code !== undefined) response.writeHead(code).end('text')
+    },
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const probe = `https://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`
+  const flags = ['--lease', '60s', '--health-timeout', '1s']
+  const { serve, url, logs } = await startSidecar(['--health-url', probe, ...quick, ...flags])
+  await logs('unhealthy')
+  code = 503
+  await logs('the health URL answered with status 503')
+  code = 200
+  await answers(serve, url, '/leader', led)
+})
+
+test('accepts an answer whose lines end without a carriage return', async () => {
+  const server = createTcpServer((socket) =>
+    socket.on('error', () => undefined).once('data', () => socket.end('HTTP/1.1 200 OK\n\nok\n')),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const probe = `http://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`
   const { serve, url } = await startSidecar(['--health-url', probe, ...quick, ...generous])
   await answers(serve, url, '/leader', led)
 })
