@@ -1,7 +1,4 @@
-/**
- * A planned stop may outlast the lease, but never the leadership. The stop timeout is an hour unless a test is about its
- * end, so that it cannot be what has ended the command.
- */
+/** A planned stop may outlast the lease, but never the leadership. */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
@@ -14,7 +11,7 @@ import { test } from './staged.ts'
 const node = process.execPath
 // Short enough to wait for, and longer than the usual stalls of a busy machine.
 const LEASE_MS = 5000
-const patient = ['--lease', `${LEASE_MS}ms`, '--grace', '500ms', '--stop-timeout', '1h']
+const patient = ['--lease', `${LEASE_MS}ms`, '--grace', '500ms']
 
 const isAsked = (run: Mandate): Promise<void> =>
   until(
@@ -35,7 +32,7 @@ async function longStop(stage: Stage, how: 'SIGTERM' | 'resign' = 'SIGTERM') {
   await sleep(1.5 * LEASE_MS)
   expect(isRunning(command), first.stderr).toBe(true)
   expect(runs.flatMap((run) => run.told('start'))).toHaveLength(1)
-  return { runs, first, command }
+  return { cluster, runs, first, command }
 }
 
 describe('during a stop that outlasts the lease', { concurrent: true }, () => {
@@ -65,6 +62,19 @@ describe('during a stop that outlasts the lease', { concurrent: true }, () => {
     },
   )
 
+  test('the command is reported as stuck, and `resign --force` ends it', async ({ stage }) => {
+    const { cluster, runs, first, command } = await longStop(stage)
+    const remedy = 'mandate resign job --force'
+    await until(() => first.events('waiting').length > 0, 'the report')
+    expect(first.events('waiting')).toMatchObject([{ level: 'warn', msg: expect.stringContaining(remedy) }])
+    const status = await stage.finish(['status', 'job', '--check', '--backend', cluster.url])
+    expect(status).toMatchObject({ code: 1, stdout: expect.stringContaining(remedy) })
+    stage.start(['resign', 'job', '--force', '--backend', cluster.url])
+    await leading(runs, 2)
+    expect(isRunning(command)).toBe(false)
+    expect(first.events('guard')).toMatchObject([{ msg: expect.stringContaining('forced the handover') }])
+  })
+
   test('the command is killed if the lease can no longer be renewed', async ({ stage }) => {
     const { runs, first, command } = await longStop(stage)
     for (const other of runs) if (other !== first) other.kill('SIGSTOP')
@@ -81,19 +91,14 @@ describe('on its own', { concurrent: true }, () => {
       MANDATE_DRAIN_FOLDER: join(stage.folder, 'drained'),
     })
 
-  test.for([
-    [['--stop-timeout', '2s'], /within the --stop-timeout of 2s$/],
-    [[], /within its grace period; .* add --stop-timeout 30s$/],
-  ] as const)(
-    'with %j, a command that is too slow is killed and told why',
-    async ([flags, msg], { stage }) => {
-      const run = start(stage, ['--lease', '10m', ...flags], 'stubborn')
-      await run.commandPid()
-      run.kill('SIGTERM')
-      expect(await run.ended).toBe(137)
-      expect(run.events('guard')).toMatchObject([{ reason: 'grace', msg: expect.stringMatching(msg) }])
-    },
-  )
+  test('a command that is too slow for --stop-timeout is killed and told why', async ({ stage }) => {
+    const run = start(stage, ['--lease', '10m', '--stop-timeout', '2s'], 'stubborn')
+    await run.commandPid()
+    run.kill('SIGTERM')
+    expect(await run.ended).toBe(137)
+    const msg = expect.stringMatching(/within the --stop-timeout of 2s$/)
+    expect(run.events('guard')).toMatchObject([{ reason: 'grace', msg }])
+  })
 
   test.for(['SIGTERM', 'drain'])(
     '%s gives the time to a child that outlives the command',
@@ -106,6 +111,7 @@ describe('on its own', { concurrent: true }, () => {
       await sleep(1.5 * LEASE_MS)
       expect(run.events('exited')).toMatchObject([{ exitCode: 7 }])
       expect(run.events('resigned')).toEqual([])
+      expect(run.told('ignored')).toHaveLength(1)
       process.kill(Number(run.told('ignored')[0]?.['pid']), 'SIGINT')
       await until(() => run.events('resigned').length === 1, 'the resignation')
       expect(run.events('guard')).toEqual([])
@@ -119,7 +125,7 @@ describe('on its own', { concurrent: true }, () => {
   test.for(['time', 'token'])('a loss cuts a drain short in %s mode', async (mode, { stage }) => {
     const loseOnFile = join(stage.folder, 'lose')
     const config = stage.scripted({ loseOnFile, reason: 'session-lost' })
-    const times = ['--lease', '1h', '--stop-timeout', '1h', '--on-loss', 'exit']
+    const times = ['--lease', '1h', '--on-loss', 'exit']
     const run = start(stage, ['--config', config, '--exclusivity', mode, ...times], 'stubborn')
     await run.commandPid()
     mkdirSync(join(stage.folder, 'drained'))
@@ -133,12 +139,24 @@ describe('on its own', { concurrent: true }, () => {
 describe.runIf(process.platform === 'linux')('with a script', { concurrent: true }, () => {
   const worker = `timeout 600 sh -c 'trap "echo asked; exit" TERM; echo ready; sleep 600 & wait'`
 
-  async function stopping(stage: Stage, shell: string, script: string): Promise<Mandate> {
-    const run = stage.start(['run', 'job', '--log-format', 'json', ...patient, '--', shell, '-c', script], {
-      MANDATE_BACKEND: 'memory://',
-    })
+  /** Delays the signal for the command's children, so that it cannot be what has ended them. */
+  const late = ['--stop-timeout', '1h']
+
+  async function stopping(
+    stage: Stage,
+    shell: string,
+    script: string,
+    flags: readonly string[] = [],
+    signal: NodeJS.Signals = 'SIGTERM',
+  ): Promise<Mandate> {
+    const run = stage.start(
+      ['run', 'job', '--log-format', 'json', ...patient, ...flags, '--', shell, '-c', script],
+      {
+        MANDATE_BACKEND: 'memory://',
+      },
+    )
     await until(() => run.stdout.includes('ready'), 'the worker')
-    run.kill('SIGTERM')
+    run.kill(signal)
     return run
   }
 
@@ -150,7 +168,7 @@ describe.runIf(process.platform === 'linux')('with a script', { concurrent: true
   ] as const)(
     'a worker under `timeout` is asked to stop at the start: %s -c %s',
     async ([shell, script], { stage }) => {
-      const run = await stopping(stage, shell, script)
+      const run = await stopping(stage, shell, script, late)
       await run.ended
       expect(run.stdout).toMatch(/^ready\nasked\n/)
     },
@@ -160,18 +178,33 @@ describe.runIf(process.platform === 'linux')('with a script', { concurrent: true
     `trap 'sleep 1; echo cleaned; kill $!; wait; exit' TERM; ${worker} & wait`,
     `trap '' TERM; ${worker} & sleep 3; echo cleaned; kill $!; wait`,
   ])('a script may clean up before it stops its `timeout`: %s', async (script, { stage }) => {
-    const run = await stopping(stage, 'sh', script)
+    const run = await stopping(stage, 'sh', script, late)
     await run.ended
     expect(run.stdout).toMatch(/^ready\ncleaned\nasked\n/)
   })
 
+  test.for([
+    ['SIGINT', [], 'sleep 600 & echo ready; wait'],
+    ['SIGTERM', ['--kill-signal', 'SIGINT'], 'sleep 600 & echo ready; wait'],
+    ['SIGTERM', [], `trap 'sleep 600 & exit' TERM; echo ready; while :; do sleep 0.1; done`],
+    ['SIGTERM', [], `setsid -f sh -c 'echo ready; exec sleep 600'; exec sleep 600`],
+  ] as const)('%s with %j ends the children of: %s', async ([signal, flags, script], { stage }) => {
+    const run = await stopping(stage, 'sh', script, flags, signal)
+    await run.ended
+    expect(run.events('guard')).toEqual([])
+    expect(run.events('stopping')[0]?.msg).toContain('a second signal kills it')
+  })
+
   test('the log names a detached helper that delays the handover', async ({ stage }) => {
-    const run = await stopping(stage, 'sh', `setsid -f sh -c 'echo ready $$; exec sleep 600'; exec sleep 600`)
+    const run = await stopping(
+      stage,
+      'sh',
+      `setsid -f sh -c 'echo ready $$; exec sleep 600'; exec sleep 600`,
+      late,
+    )
     const helper = stage.track(Number(run.stdout.split(' ')[1]))
     await until(() => run.events('waiting').length > 0, 'the log line')
-    expect(run.events('waiting')[0]?.msg).toMatch(
-      new RegExp(`: sleep \\(pid ${helper}\\)\\. .* SIGTERM in \\d+ s$`),
-    )
+    expect(run.events('waiting')[0]?.msg).toContain(`: sleep (pid ${helper})`)
     process.kill(helper)
     await run.ended
   })

@@ -362,8 +362,8 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     expect(order.slice(-4)).toEqual(['stopping', 'exited', 'resigned', 'exited'])
   })
 
-  test('a command that ignores TERM is killed when its grace is over', async ({ stage }) => {
-    const mandate = stage.start(run(...inMode, '--grace', '2s', '--', node, job, 'stubborn'))
+  test('a command that ignores TERM is killed after --stop-timeout', async ({ stage }) => {
+    const mandate = stage.start(run(...inMode, '--stop-timeout', '2s', '--', node, job, 'stubborn'))
     const pid = await mandate.commandPid()
     mandate.kill('SIGTERM')
     expect(await mandate.ended).toBe(137)
@@ -472,9 +472,9 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
   })
 
   test('a command that is stopped by SIGSTOP still ends', async ({ stage }) => {
-    const mandate = stage.start(run(...inMode, '--grace', '300ms', '--', node, job, 'orderly'))
+    const mandate = stage.start(run(...inMode, '--', node, job, 'orderly'))
     process.kill(await mandate.commandPid(), 'SIGSTOP')
     mandate.kill('SIGTERM')
-    expect(await mandate.ended).toBe(137)
+    expect(await mandate.ended).toBe(7)
   })
 })

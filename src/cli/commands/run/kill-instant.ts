@@ -27,9 +27,10 @@ export class KillInstant {
 
   /**
    * Starts the grace period after the command was asked to stop. A second call can only shorten it. Returns whether the
-   * period now ends with this call's.
+   * period now ends with this call's. A period of `Infinity` has no end.
    */
   grant(clocks: Clocks, graceMs: number): boolean {
+    if (graceMs === Infinity) return this.#graceEnd === undefined
     const end = deadlineAfter(clocks, graceMs)
     this.#graceEnd = this.#graceEnd === undefined ? end : earlier(this.#graceEnd, end)
     return this.#graceEnd === end

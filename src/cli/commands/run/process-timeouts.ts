@@ -2,8 +2,7 @@
  * Decides when a `timeout` gets the signal of a stop. It moves itself and its worker into a process group of their own,
  * so both miss the signal that the command's group receives.
  */
-import { constants } from 'node:os'
-import { isShell, type ProcessFacts } from './process-search.ts'
+import { ignores, isShell, type ProcessFacts } from './process-search.ts'
 
 export const isTimeout = ({ pid, name, group }: ProcessFacts): boolean => name === 'timeout' && group === pid
 
@@ -17,6 +16,5 @@ export function isLeftToUs(
   busyShells: ReadonlySet<number>,
 ): boolean {
   if (parent === undefined) return true
-  const ignoresSignal = ((parent.ignoredSignals >> (constants.signals[signal] - 1)) & 1) === 1
-  return isShell(parent.pid) && parent.isSleeping && !ignoresSignal && !busyShells.has(parent.pid)
+  return isShell(parent.pid) && parent.isSleeping && !ignores(parent, signal) && !busyShells.has(parent.pid)
 }

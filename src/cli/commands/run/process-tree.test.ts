@@ -111,7 +111,7 @@ onLinux(
     const signalled = () => kill.mock.calls.filter(([, signal]) => signal === 'SIGTERM').map(([pid]) => pid)
     tree.signalTimeouts('SIGTERM')
     expect(signalled()).toEqual([timeout])
-    tree.signalStrays('SIGTERM')
+    tree.signalLeftovers('SIGTERM')
     expect(signalled()).toContain(ofNode.pid)
     expect(signalled()).not.toContain(job)
   },

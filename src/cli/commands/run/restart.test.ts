@@ -15,10 +15,10 @@ test.each([
 
 test('the restart delay doubles up to ten seconds, and resets after a long run', () => {
   const pause = new RestartPause()
-  const pauses = Array.from({ length: 9 }, () => pause.after(5))
+  const pauses = Array.from({ length: 9 }, () => pause.after(5, 0))
   expect(pauses).toEqual([100, 200, 400, 800, 1600, 3200, 6400, 10_000, 10_000])
-  expect(pause.after(9_999)).toBe(10_000)
-  expect(pause.after(10_000)).toBe(100)
+  expect(pause.after(9_999, 0)).toBe(10_000)
+  expect(pause.after(10_000, 0)).toBe(100)
 })
 
 test('three short leaderships in a row are reported once', () => {
@@ -32,8 +32,17 @@ test('three short leaderships in a row are reported once', () => {
   expect(short.isLasting).toBe(false)
 })
 
-test('only the seventh delay in a row is marked as the peak', () => {
-  const pause = new RestartPause()
-  const marks = Array.from({ length: 12 }, () => pause.after(0) > 0 && pause.hasJustPeaked)
-  expect([marks.indexOf(true), marks.lastIndexOf(true)]).toEqual([6, 6])
-})
+test.each([
+  ['another quick failure', 5, 1, true],
+  ['a success', 5, 0, false],
+  ['a failure after a long run', 10_000, 1, false],
+])(
+  'seven quick failures mean that the command keeps failing. Then comes %s',
+  (_, ranMs, code, stillFails) => {
+    const pause = new RestartPause()
+    const verdicts = Array.from({ length: 7 }, () => pause.after(5, 1) > 0 && pause.keepsFailing)
+    expect(verdicts.indexOf(true)).toBe(6)
+    pause.after(ranMs, code)
+    expect(pause.keepsFailing).toBe(stillFails)
+  },
+)

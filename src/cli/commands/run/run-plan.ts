@@ -13,6 +13,8 @@ export interface RunPlan extends Omit<SettingValues, 'exclusivity'> {
   readonly marginMs: number
   /** The part of `wait` that has passed before the first campaign. */
   readonly waitedMs: number
+  /** With `--once-per`, `wait` is at least three leases. This is `--wait` as given, which limits an outage. */
+  readonly storeWaitMs?: number | undefined
   readonly command: CommandLine
   readonly backend: BackendDescription
 }

@@ -39,7 +39,7 @@ it('never overrides a lease from a flag or the URL', () => {
   expect(() => timesOf({ ...postgres, leaseMs: 10_000 }, 30_000)).toThrow(invalid('grace'))
 })
 
-it('points from a grace period that is too long to --stop-timeout', () => {
-  expect(() => timesOf(postgres, 30_000, 10_000)).toThrow('set --stop-timeout')
-  expect(refusalOf(30_000)?.message).toContain('set --stop-timeout')
+it('says that a deploy does not need a grace period that is too long', () => {
+  expect(() => timesOf(postgres, 30_000, 10_000)).toThrow('a planned stop waits')
+  expect(refusalOf(30_000)?.message).toContain('a planned stop waits')
 })
