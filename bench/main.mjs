@@ -11,8 +11,9 @@ import { attempt, progress } from './harness/section.mjs'
 /** Those with an expected duration are published. The others are studies, which run only by name. */
 const benchmarks = {
   handover: { about: 'the gap after a stop, a crash and kill -9', seconds: 360 },
+  distant: { about: 'the gap after a stop, 10 ms from the store', seconds: 100 },
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
-  databases: { about: 'winning and releasing many elections', seconds: 50 },
+  databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },

@@ -18,20 +18,37 @@ async function connect(store, server, { delayMs }) {
   return startWorker(new URL('process.mjs', import.meta.url), { store, url })
 }
 
-async function measure(store, { ask }, { count, delayMs }) {
-  progress(`${store}: ${count} elections at ${delayMs} ms`)
+async function win({ ask }, count, call) {
   const empty = await ask('heap')
-  const winMs = await ask('win', { count })
+  const winMs = await ask('win', { count, call })
   const full = await ask('heap')
-  const releaseMs = await ask('release')
+  return { winMs, heap: `${significant((full.bytes - empty.bytes) / 2 ** 20)} MiB` }
+}
+
+async function measure(store, worker, { count, delayMs }) {
+  progress(`${store}: ${count} elections at ${delayMs} ms`)
+  const { winMs, heap } = await win(worker, count, 'campaign')
+  const releaseMs = await worker.ask('release')
   return {
     store: stores[store].title,
     elections: integer(count),
     'added latency': `${delayMs} ms`,
     'win all': duration(winMs),
     'release all': duration(releaseMs),
-    heap: `${significant((full.bytes - empty.bytes) / 2 ** 20)} MiB`,
+    'heap under `campaign()`': heap,
   }
+}
+
+/** The store makes no difference to the heap, so one is enough. */
+async function measureCalls(store, server) {
+  const count = 10 * unit
+  const row = { store: stores[store].title, elections: integer(count) }
+  for (const call of ['campaign', 'lead', 'start']) {
+    progress(`${store}: ${count} elections under ${call}()`)
+    const worker = await connect(store, server, { delayMs: 0 })
+    row[`heap under \`${call}()\``] = (await win(worker, count, call).finally(worker.kill)).heap
+  }
+  return row
 }
 
 const rows = []
@@ -48,3 +65,9 @@ async function measureStore(store, server) {
 for (const store of section.stores)
   await attempt(store, () => withServer(store, (server) => measureStore(store, server)))
 section.publish(table(rows))
+
+const [first] = section.stores
+await attempt('memory', async () => {
+  const row = await withServer(first, (server) => measureCalls(first, server))
+  section.publishIn('databases memory', table([row]))
+})

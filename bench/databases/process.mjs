@@ -10,15 +10,29 @@ const electionOf = (name) => createElection({ name, backend, logger: false })
 let elections
 let leaderships
 
+const working = (elected) => (leadership) => {
+  elected(leadership)
+  return leadership.lost
+}
+/** Each resolves with the leadership. */
+const calls = {
+  campaign: (election) => election.campaign(),
+  lead: (election) => new Promise((resolve) => void election.lead(working(resolve))),
+  start: (election) => new Promise((resolve) => void election.start({ onElected: working(resolve) })),
+}
+
 // This opens the connection and creates the tables.
 await electionOf('first').campaign()
 
 serveTasks({
-  async win({ count }) {
+  async win({ count, call }) {
     const since = now()
     elections = Array.from({ length: count }, (_, index) => electionOf(`tenant-${index}`))
-    leaderships = await Promise.all(elections.map((election) => election.campaign()))
-    return now() - since
+    leaderships = await Promise.all(elections.map(calls[call]))
+    const winMs = now() - since
+    // `start()` begins to observe only after the win.
+    if (call === 'start') await elections.at(-1).current()
+    return winMs
   },
   async release() {
     const since = now()
