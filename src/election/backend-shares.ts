@@ -1,7 +1,12 @@
 import type { Observer, SessionShare } from '../contract/backend.ts'
 import type { ElectionSettings } from './options.ts'
 
-/** One election's references to its backend's shared session and observer. Holding them keeps the backend running. */
+/**
+ * One election's references to its backend's shared session and observer. Holding them keeps the backend running.
+ *
+ * The backend refers back to the election only weakly, so that an idle one can be collected without `close()`. One that
+ * campaigns, leads or observes stays reachable through the listeners that it has given to the session or the observer.
+ */
 export class BackendShares {
   readonly #settings: ElectionSettings
   readonly #closed: AbortSignal
@@ -27,7 +32,7 @@ export class BackendShares {
     const { backend, candidateId, leaseMs, releaseOnExit } = this.#settings
     this.#session = await backend.share(
       { candidateId, leaseMs },
-      { signal, beforeClose: this.#beforeClose, releaseOnExit },
+      { signal, beforeClose: this.#beforeClose, isWeak: true, releaseOnExit },
     )
     if (before !== undefined) void this.#settle(before.leave({}))
     return this.#session
@@ -35,7 +40,11 @@ export class BackendShares {
 
   async observer(signal: AbortSignal): Promise<Observer> {
     if (this.#observer !== undefined) return this.#observer.observer
-    const opened = await this.#settings.backend.shareObserver({ signal, beforeClose: this.#beforeClose })
+    const opened = await this.#settings.backend.shareObserver({
+      signal,
+      beforeClose: this.#beforeClose,
+      isWeak: true,
+    })
     // The election may have closed in the meantime, or another call may have opened an observer.
     const kept = this.#closed.aborted ? undefined : (this.#observer ??= opened)
     if (kept !== opened) await this.#settle(opened.leave())

@@ -8,7 +8,7 @@ import type { Drain } from '../seams/drain.ts'
 export class DrainedCandidate {
   readonly #drain: Drain
   readonly #settings: ElectionSettings
-  /** The watch is kept from the first campaign until `close()`, because starting one costs more than a campaign. */
+  /** The watch is kept between campaigns, because starting one costs more than a campaign. */
   #unwatch: (() => void) | undefined
   #entry: Entry | undefined
   #undrained = (): void => undefined

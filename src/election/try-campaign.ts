@@ -70,15 +70,27 @@ export async function tryWork<T>(
   context: CampaignContext,
   plan: WorkPlan<T>,
 ): Promise<Skipped | { readonly value: T } | { readonly error: unknown }> {
+  try {
+    const attempted = await tryCampaign(context, plan.stop)
+    return attempted.won ? await workUnder(attempted.leadership, context, plan) : attempted
+  } finally {
+    // The watch would keep the idle election in memory.
+    context.drain?.close()
+  }
+}
+
+async function workUnder<T>(
+  leadership: HeldLeadershipBase,
+  context: CampaignContext,
+  plan: WorkPlan<T>,
+): Promise<{ readonly value: T } | { readonly error: unknown }> {
   const { name, env } = context.settings
-  const attempted = await tryCampaign(context, plan.stop)
-  if (!attempted.won) return attempted
   // The store could show a vacancy before this work has stopped, so other calls in this process do not ask it.
   const unshare = shareOutcome(context.settings, Promise.resolve(context.entry?.leader))
-  const result = await leadOnce(attempted.leadership, plan, env).finally(unshare)
+  const result = await leadOnce(leadership, plan, env).finally(unshare)
   if (result.is !== 'lost' && result.is !== 'resigned') return result
   if (plan.stop.aborted) throw cancelled(plan.stop, `the work of election '${name}'`)
-  return { error: attempted.leadership.signal.reason }
+  return { error: leadership.signal.reason }
 }
 
 class Attempt implements SingleAttempt {
