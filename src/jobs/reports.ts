@@ -81,9 +81,9 @@ export class JobReports {
     })
   }
 
-  waitsFor(who: 'close()' | 'the drain', { tick }: JobRun): void {
+  closeWaitsFor({ tick }: JobRun): void {
     this.#log(
-      `${who} waits for the run of ${timeOf(+tick)} of job '${this.#about.job}'. ${this.#cancelAdvice}`,
+      `close() waits for the run of ${timeOf(+tick)} of job '${this.#about.job}'. ${this.#cancelAdvice}`,
     )
   }
 

@@ -83,6 +83,7 @@ export class World {
     for (const replica of this.#replicas) {
       replica.resume()
       void replica.backend.close()
+      for (const job of replica.jobs.state.running) replica.jobs.leadershipOf(job)?.fail('the test is over')
     }
     await this.pass(3 * this.leaseMs)
   }

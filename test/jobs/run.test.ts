@@ -318,16 +318,6 @@ describe('close()', () => {
     await world.settle(closed, world.leaseMs)
     expect(world.runs).toMatchObject([{ attempt: 2, atMs: START + 5000 + world.leaseMs }])
   })
-
-  test('follows from closing the backend', async () => {
-    const world = testWorld()
-    const a = world.start('a')
-    a.jobs.cron('report', '* * * * * *', a.work(HOUR_MS))
-    await world.pass(1500)
-    await world.settle(a.backend.close())
-    expect(world.reported('JOB_INTERRUPTED')).toHaveLength(1)
-    expect(world.clock.pendingTimers()).toBe(0)
-  })
 })
 
 test("node-cron's task holds the election from shouldRun to onComplete", async () => {

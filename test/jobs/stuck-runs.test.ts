@@ -18,13 +18,13 @@ import { MINUTE_MS, START, testWorld, type World } from './replicas.ts'
 /** With these, any attempt that may begin again does. */
 const EAGER = { retries: 3, onInterrupted: 'repeat' } as const
 
-async function resign(world: World): Promise<void> {
+async function resign(world: World, force = false): Promise<void> {
   const backend = world.backend('operator')
   const election = createElection({ name: 'jobs.job.report', backend })
   const state = await world.settle(election.current())
   if (state.type !== 'led') throw new Error('nobody runs the job')
   await world.settle(
-    backend.requestHandover!({ election: election.name, token: state.leader.token, to: null }, {}),
+    backend.requestHandover!({ election: election.name, token: state.leader.token, to: null, force }, {}),
   )
   await world.settle(backend.close())
 }
@@ -37,7 +37,7 @@ describe('work that hangs', () => {
   test.each([
     ['timeoutMs', /timed out after 1m, and was abandoned/],
     ['cancel', /cancelled by an operator, and was abandoned/],
-    ['resign', /asked its replica to resign, and was abandoned/],
+    ['resign --force', /asked its replica to resign, and was abandoned/],
     ['health', /became unhealthy, and was abandoned/],
   ])('is abandoned one lease after %s aborts it, and never begins again', async (how, error) => {
     const world = worldBeforeThree()
@@ -49,7 +49,7 @@ describe('work that hangs', () => {
     const b = startNightly(world, 'b', hanging, EAGER)
     const { signal } = a.jobs.leadershipOf('report')!
     if (how === 'cancel') await world.settle(b.jobs.cancel('report'))
-    if (how === 'resign') await resign(world)
+    if (how === 'resign --force') await resign(world, true)
     isHealthy = how !== 'health'
     for (let steps = 0; !signal.aborted && steps < 1000; steps++) await world.pass(100)
     await world.pass(world.leaseMs - 200)
@@ -171,16 +171,35 @@ describe('work that follows its signal', () => {
 describe('work that ignores its signal', () => {
   const ignoring = (world: World) => () => () => pause(world.clock, 5 * MINUTE_MS)
 
-  test('keeps its election through a drain, which is logged', async () => {
-    const world = worldBeforeThree()
-    const lines: string[] = []
-    const a = startNightly(world, 'a', ignoring(world), { logger: logInto(lines) })
-    await passUntil(world, THREE + 1000)
-    const drained = vi.spyOn(machineDrain(), 'isDrained', 'get').mockReturnValue(true)
-    await resign(world).finally(() => drained.mockRestore())
-    await world.pass(4 * MINUTE_MS)
-    expect((await recordIn(world, a)).outcome).toBe('running')
-    expect(lines).toEqual([expect.stringMatching(/^the drain waits for the run of .* of job 'report'/)])
+  test.each(['a drain', 'a resignation'])(
+    'keeps its election through %s, and is named as stuck',
+    async (how) => {
+      const world = worldBeforeThree()
+      const a = startNightly(world, 'a', ignoring(world), EAGER)
+      await passUntil(world, THREE + 1000)
+      startNightly(world, 'b', undefined, EAGER)
+      const drained = vi.spyOn(machineDrain(), 'isDrained', 'get').mockReturnValue(how === 'a drain')
+      await resign(world).finally(() => drained.mockRestore())
+      await world.pass(4 * MINUTE_MS)
+      expect((await recordIn(world, a)).outcome).toBe('running')
+      expect(world.failures.join()).toContain('mandate resign jobs.job.report --force')
+      await world.pass(2 * MINUTE_MS)
+      expect((await recordIn(world, a)).history.at(-1)).toMatchObject({ outcome: 'interrupted' })
+    },
+  )
+
+  test('is abandoned if a forced resignation follows, or when drainMs and a lease are over', async () => {
+    for (const drainMs of [Infinity, MINUTE_MS]) {
+      const world = worldBeforeThree()
+      const a = startNightly(world, 'a', ignoring(world), { drainMs })
+      await passUntil(world, THREE + 1000)
+      await resign(world)
+      await world.pass(MINUTE_MS + world.leaseMs - 100)
+      expect((await recordIn(world, a)).outcome).toBe('running')
+      if (drainMs === Infinity) await resign(world, true)
+      await world.pass(200)
+      expect((await recordIn(world, a)).error).toContain('was abandoned')
+    }
   })
 
   test('is awaited by close() even after a failing health check has abandoned it', async () => {
