@@ -1,5 +1,6 @@
 /**
- * How a replica tells other processes that its leader work keeps failing. It campaigns in the side election
+ * How a replica tells other processes that its leader work keeps failing, or that nobody leads while its health check
+ * fails. It campaigns in the side election
  * `NAME.failure-report` with the error in its metadata, so the report disappears with the replica and needs no cleanup.
  * If several replicas fail, one reports and the others wait behind it. The metadata is a stored format.
  * Like any election, it shows in `listElections()`, and uses up a token on `memory()`.
@@ -15,7 +16,9 @@ export { failureElectionName } from '../contract/failure-names.ts'
 const ERROR_LENGTH_MAX = 300
 
 export interface FailureReport {
-  /** The candidate id of a replica whose work keeps failing. */
+  /** Whether the work keeps failing, or the health check. */
+  readonly kind: 'failing' | 'unhealthy'
+  /** The candidate id of the replica. */
   readonly replica: string
   /** Its latest error, without secrets. */
   readonly error: string
@@ -23,8 +26,12 @@ export interface FailureReport {
   readonly since: number
 }
 
-export function encodeFailureReport(error: unknown, since: number): Metadata {
-  return { failingSince: String(Math.round(since)), error: errorInMetadata(error, ERROR_LENGTH_MAX) }
+export function encodeFailureReport(
+  error: unknown,
+  since: number,
+  kind: FailureReport['kind'] = 'failing',
+): Metadata {
+  return { [`${kind}Since`]: String(Math.round(since)), error: errorInMetadata(error, ERROR_LENGTH_MAX) }
 }
 
 /** The report in a side election's leader, for example from a listing. Undefined if the leader is no reporter. */
@@ -32,9 +39,10 @@ export function failureReportOf(leader: {
   readonly id: string
   readonly metadata: Metadata
 }): FailureReport | undefined {
-  const { failingSince = '', error } = leader.metadata
-  if (error === undefined || !/^\d{1,15}$/.test(failingSince)) return undefined
-  return { replica: leader.id, error: hideMetadataSecrets(error), since: Number(failingSince) }
+  const kind = 'unhealthySince' in leader.metadata ? 'unhealthy' : 'failing'
+  const { [`${kind}Since`]: since = '', error } = leader.metadata
+  if (error === undefined || !/^\d{1,15}$/.test(since)) return undefined
+  return { kind, replica: leader.id, error: hideMetadataSecrets(error), since: Number(since) }
 }
 
 /**

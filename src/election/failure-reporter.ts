@@ -1,26 +1,19 @@
-/** Decides when a replica's leader work counts as failing, and publishes the report of `failure-report.ts` meanwhile. */
+/** Decides when a replica has something to say in the report of `failure-report.ts`, and publishes it meanwhile. */
 import type { Metadata } from '../contract/backend.ts'
-import { isMandateError, messageOf } from '../errors.ts'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { linkSignals } from '../waiting/abort.ts'
-import { isTransient } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { createElection } from './election.ts'
-import { encodeFailureReport, failureElectionName } from './failure-report.ts'
-import { STABLE_AFTER_MS, type WorkListener } from './lead.ts'
-import type { ElectionSettings } from './options.ts'
+import { encodeFailureReport } from './failure-report.ts'
+import type { HealthWatch } from './health.ts'
+import type { WorkListener } from './lead.ts'
+import { publishReport, type Reporter } from './report-publisher.ts'
+import { STABLE_AFTER_MS } from './work-retries.ts'
 
 /** Fewer failures in a row are normal while a connection is being reopened. */
 const FAILURES_MIN = 3
-/** How soon a report shows a new error, and how soon a lost report is published again. */
-const REVIEW_MS = 2000
-/** A refusal lasts until somebody changes a permission, so asking again can wait. */
-const AFTER_REFUSAL_MS = 60_000
-
-type Reporter = Pick<
-  ElectionSettings,
-  'name' | 'backend' | 'exclusivity' | 'leaseMs' | 'candidateId' | 'releaseOnExit' | 'advise'
->
+/** A replica is often unhealthy while it starts, and an election is vacant during a handover. Both pass within this time. */
+const SETTLE_MS = 3000
 
 /** Failures in a row, each within a minute of its start. */
 interface Streak {
@@ -30,7 +23,7 @@ interface Streak {
   metadata: Metadata
 }
 
-/** It sends no request until work has failed, and the work never waits for it. */
+/** It sends no request until the work or the health check has failed, and the work never waits for it. */
 export class FailureReporter implements WorkListener {
   readonly #reporter: Reporter
   readonly #clock: Clock
@@ -67,6 +60,23 @@ export class FailureReporter implements WorkListener {
     const streak = (this.#streak ??= this.#beginStreak())
     streak.metadata = encodeFailureReport(error, streak.since)
     if (++streak.failures === FAILURES_MIN) this.#publishing = this.#publish(streak, this.#publishing)
+  }
+
+  /**
+   * An unhealthy candidate does not campaign, so if all of them are unhealthy, the election looks as if nobody needed it.
+   * They therefore report themselves, but only while it is vacant. Otherwise an unhealthy standby would hold the side
+   * election, and hide the report of a leader whose work fails.
+   */
+  async untilHealthy(health: HealthWatch, signal: AbortSignal): Promise<void> {
+    const healthy = new AbortController()
+    const over = linkSignals([signal, healthy.signal])
+    const since = this.#clock.wallMs()
+    const report = (): Metadata => encodeFailureReport(health.cause, since, 'unhealthy')
+    const reporting = this.#reportWhileVacant(report, over.signal)
+    await health.untilHealthy(signal)
+    healthy.abort()
+    await reporting
+    over.unlink()
   }
 
   async close(): Promise<void> {
@@ -114,52 +124,29 @@ export class FailureReporter implements WorkListener {
   async #publish(streak: Streak, earlier: Promise<void> | undefined): Promise<void> {
     // A session can have only one candidacy in an election.
     await earlier
-    const { signal } = streak.over
-    while (!signal.aborted) {
-      let pauseMs = REVIEW_MS
-      try {
-        await this.#leadSideElection(streak)
-      } catch (error) {
-        if (isMandateError(error, 'CLOSED')) return
-        if (!isTransient(error)) pauseMs = AFTER_REFUSAL_MS
-        if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED')) {
-          const missing = `permissions on the election '${failureElectionName(this.#reporter.name)}'`
-          this.#reporter.advise(
-            `without ${missing}, \`mandate status\` cannot show that the work keeps failing: ${messageOf(error)}`,
-          )
-        }
-      }
-      await pauseAtMost(this.#clock, pauseMs, signal)
-    }
+    await publishReport(this.#reporter, () => streak.metadata, streak.over.signal)
   }
 
-  /** Resolves when the streak or the leadership has ended. The same id and lease share the main election's session. */
-  async #leadSideElection(streak: Streak): Promise<void> {
-    const { name, backend, exclusivity, leaseMs, candidateId, releaseOnExit } = this.#reporter
-    const { guarantee, proclaim } = backend.capabilities
-    let published = streak.metadata
-    const election = createElection({
-      name: failureElectionName(name),
-      backend,
-      exclusivity: guarantee === 'advisory' ? undefined : exclusivity,
-      leaseMs,
-      releaseOnExit,
-      candidate: { id: candidateId, metadata: published },
-      logger: false,
-    })
+  async #reportWhileVacant(report: () => Metadata, signal: AbortSignal): Promise<void> {
+    await pauseAtMost(this.#clock, SETTLE_MS, signal)
+    if (signal.aborted) return
+    const { name, backend } = this.#reporter
+    const election = createElection({ name, backend, logger: false })
+    let vacancy: AbortController | undefined
+    let publishing: Promise<unknown> | undefined
     try {
-      const leadership = await election.campaign({ signal: streak.over.signal })
-      const { signal, unlink } = linkSignals([streak.over.signal, leadership.signal])
-      while (!signal.aborted) {
-        const { metadata } = streak
-        if (proclaim && metadata['error'] !== published['error']) {
-          const answer = await leadership.proclaim(metadata, { signal }).catch(() => 'unknown')
-          if (answer === 'done') published = metadata
-        }
-        await pauseAtMost(this.#clock, REVIEW_MS, signal)
+      for await (const { type } of election.observe({ signal })) {
+        if (type === 'led') vacancy?.abort()
+        if (type !== 'vacant' || vacancy?.signal.aborted === false) continue
+        const { signal: filled } = (vacancy = new AbortController())
+        const settled = Promise.all([publishing, pauseAtMost(this.#clock, SETTLE_MS, filled)])
+        publishing = settled.then(() => publishReport(this.#reporter, report, filled))
       }
-      unlink()
+    } catch {
+      // The store refuses the election, which its candidate reports once it is healthy.
     } finally {
+      vacancy?.abort()
+      await publishing
       await election.close()
     }
   }

@@ -77,23 +77,15 @@ describe('health checks', () => {
   })
 
   it.each([
-    [false, 1],
-    [new Response(null, { status: 503 }), 1],
-    [new Response(null), 0],
-    [true, 0],
-  ])(
-    'log advice about a result that looks like a failure but counts as a success: %o',
-    async (answer, count) => {
-      const advice: string[] = []
-      const { check } = healthSettings(
-        () => answer,
-        'health',
-        (text) => advice.push(text),
-      )
-      await check(new AbortController().signal)
-      expect(advice).toHaveLength(count)
-    },
-  )
+    [false, 'rejected'],
+    [new Response(null, { status: 503 }), 'rejected'],
+    [new Response(null), 'fulfilled'],
+    [true, 'fulfilled'],
+    [undefined, 'fulfilled'],
+  ])('fail with a negative result, and with no other: %o', async (answer, status) => {
+    const { check } = healthSettings(() => answer, 'health')
+    expect(await Promise.allSettled([check(new AbortController().signal)])).toMatchObject([{ status }])
+  })
 
   it.each([
     ['health.isHealthy', { isHealthy: true }],

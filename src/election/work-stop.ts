@@ -5,7 +5,7 @@ import { formatDuration } from '../input/duration.ts'
 import type { Timer } from '../seams/clock.ts'
 import type { ElectionSettings } from './options.ts'
 import { moreUrgent, stopTimes, type StopKind } from './stop-rule.ts'
-import { encodeStuckWork, stuckRemedy, type StuckWork } from './stuck-report.ts'
+import { encodeStuckWork, forceCommand, type StuckWork } from './stuck-report.ts'
 
 export interface WaitOptions {
   /** The user's limit, if there is one. */
@@ -22,6 +22,8 @@ export interface WaitOptions {
 type Publish = (added: Metadata) => Promise<boolean>
 
 export class WorkStop {
+  /** Called whenever a cause is added. */
+  onHurry: (() => void) | undefined
   readonly #settings: ElectionSettings
   readonly #publish: Publish
   /** Each wait that is under way, as the function that sets its timer anew. */
@@ -45,6 +47,7 @@ export class WorkStop {
   hurry(kind: StopKind): void {
     this.#kind = moreUrgent(this.#kind, kind)
     for (const review of this.#waits) review()
+    this.onHurry?.()
   }
 
   /**
@@ -52,7 +55,7 @@ export class WorkStop {
    * TIMEOUT for the caller to report if the limit passes first. Never rejects.
    */
   wait(working: Promise<unknown>, options: WaitOptions = {}): Promise<MandateError<'TIMEOUT'> | undefined> {
-    const { leaseMs, env } = this.#settings
+    const { leaseMs, env, backend } = this.#settings
     const { drainMs, kind = 'planned', key } = options
     const [startMs, since] = [env.clock.monotonicMs(), env.clock.wallMs()]
     let stuck: StuckWork | undefined
@@ -65,7 +68,10 @@ export class WorkStop {
         resolve(timeout)
       }
       const becomeStuck = (): void => {
-        this.#report((stuck = { since, key }), options)
+        this.#report(
+          (stuck = { since, canForce: backend.capabilities.operatorRequests === true, key }),
+          options,
+        )
         review()
       }
       const review = (): void => {
@@ -84,10 +90,11 @@ export class WorkStop {
   }
 
   #report(stuck: StuckWork, { onStuck }: WaitOptions): void {
-    const { name, candidateId, leaseMs, backend, env } = this.#settings
+    const { name, candidateId, leaseMs, env } = this.#settings
+    const remedy = stuck.canForce ? `run \`${forceCommand(name)}\`` : `restart the replica '${candidateId}'`
     const message =
       `it has not stopped within ${formatDuration(leaseMs)}, and no successor starts until it has. ` +
-      `To hand over anyway, ${stuckRemedy(name, candidateId, backend.capabilities)}`
+      `To hand over anyway, ${remedy}`
     const error = new MandateError('TIMEOUT', message, { afterMs: leaseMs })
     this.#stuck.add(stuck)
     void this.#publishStuck()

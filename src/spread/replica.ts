@@ -87,6 +87,10 @@ export class Replica implements ReplicaContext {
     return this.#stopping.signal.aborted
   }
 
+  get isUnhealthy(): boolean {
+    return !this.isStopping && this.#membership.isUnhealthy
+  }
+
   leadershipOf(key: string): KeyLeadership | undefined {
     const leadership = this.#keyRunner.leaderships.get(key)
     return leadership?.isValid() === true ? leadership : undefined

@@ -1,10 +1,10 @@
 /** A replica reports on its seat how its keys are doing, and steps aside if the fault must be its own. */
+import { STABLE_AFTER_MS } from '../election/work-retries.ts'
 import type { Leadership } from '../election/leadership.ts'
 import { roughDuration } from '../input/duration.ts'
 import { exponentialMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import type { ReplicaContext } from './context.ts'
-import { RECOVERED_MS } from './key-failures.ts'
 import type { FailureSummary, KeyFailures } from './key-failures.ts'
 import { MEMBER } from './plan.ts'
 import { encodeSeat } from './seat-report.ts'
@@ -107,7 +107,7 @@ export class SelfCheck {
   #forgiveIfRecovered({ isRunning, heldKeys }: FailureSummary): void {
     const { env, settings } = this.#context
     const backForMs = env.clock.monotonicMs() - (this.#absence?.untilMs ?? Infinity)
-    if (backForMs >= settings.settleMs + RECOVERED_MS && (isRunning || heldKeys === 0))
+    if (backForMs >= settings.settleMs + STABLE_AFTER_MS && (isRunning || heldKeys === 0))
       this.#absence = undefined
   }
 }

@@ -47,6 +47,10 @@ export class TaskSet<Id> {
     for (const id of this.#wanted) if (!this.#tasks.has(id)) this.#start(id)
   }
 
+  isStopping(id: Id): boolean {
+    return this.#tasks.get(id)?.stop.isRequested === true
+  }
+
   /** Aborts all tasks, and resolves when they have ended. */
   async stop(): Promise<void> {
     this.want([])

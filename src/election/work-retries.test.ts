@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest'
+import { WorkReturned } from './endless.ts'
+import { afterRun, NO_RETRIES, type EndedRun } from './work-retries.ts'
+
+const RUNS = {
+  throws: { ranMs: 59_999, hasFailed: true, error: new Error('refused') },
+  'throws another error': { ranMs: 0, hasFailed: true, error: new Error('timed out') },
+  'throws after a minute': { ranMs: 60_000, hasFailed: true, error: new Error('refused') },
+  'returns at once': { ranMs: 0, hasFailed: true, error: new WorkReturned(undefined, 9999) },
+  'returns after ten seconds': { ranMs: 10_000, hasFailed: true, error: new WorkReturned(undefined, 10_000) },
+  'is interrupted': { ranMs: 0, hasFailed: false },
+  'is stalled': { ranMs: 0, hasFailed: false, error: new Error('blocked') },
+} satisfies Record<string, EndedRun>
+
+it.each([
+  ['a task', 'throws', 3, 3, false],
+  ['a task', 'throws another error', 3, 3, true],
+  ['a task', 'throws after a minute', 3, 1, true],
+  ['a task', 'is interrupted', 0, 0, false],
+  ['a task', 'is stalled', 0, 0, true],
+  ['endless work', 'throws', 3, 3, false],
+  ['endless work', 'throws after a minute', 1, 1, true],
+  ['endless work', 'returns at once', 3, 3, true],
+  ['endless work', 'returns after ten seconds', 1, 1, true],
+  ['endless work', 'is interrupted', 0, 0, false],
+] as const)(
+  'after two failures, %s that %s has attempt %d and %d recent failures, and is reported: %s',
+  (work, last, attempt, recent, isNew) => {
+    const runs = [RUNS.throws, RUNS.throws, RUNS[last]]
+    const retries = runs.reduce((before, run) => afterRun(before, run, work === 'endless work'), NO_RETRIES)
+    expect(retries).toMatchObject({ attempt, recent, isNew })
+  },
+)
+
+it('does not report an error again because the leadership was lost in between', () => {
+  const runs = [RUNS.throws, RUNS['is interrupted'], RUNS.throws]
+  const retries = runs.reduce((before, run) => afterRun(before, run, true), NO_RETRIES)
+  expect(retries).toMatchObject({ attempt: 1, isNew: false })
+})
