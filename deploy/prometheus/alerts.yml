@@ -20,6 +20,14 @@ groups:
           description: >-
             {{ with printf "mandate_election_work_failing{namespace=%q,job=%q,election=%q}" $labels.namespace $labels.job $labels.election | query }}
             {{- . | first | label "replica" }}: {{ . | first | label "error" }}{{ end }}
+      - alert: MandateWorkStuck
+        # Work that is only slow to stop is reported too, but a process manager rarely gives it this long.
+        expr: max by (namespace, job, election, replica, remedy) (mandate_election_work_stuck) == 1
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: The work of election {{ $labels.election }} does not stop on {{ $labels.replica }}
+          description: "No successor starts until it has ended. To hand over anyway: {{ $labels.remedy }}"
       - alert: MandateCrashLoop
         # In a rolling deploy, each of ten replicas may lead for almost a minute. The metric is then 1 for five minutes.
         expr: max by (namespace, job, election) (mandate_election_crash_looping) == 1

@@ -147,6 +147,21 @@ async function expectAlerts(
   expect((await promtool('test', 'rules', file)).stdout).toContain('SUCCESS')
 }
 
+it('stuck work fires with its replica and the remedy', async () => {
+  const labels = { job: 'shop', election: 'outbox', replica: 'web-1', remedy: 'restart web-1' }
+  const name =
+    'mandate_election_work_stuck{job="shop",election="outbox",replica="web-1",remedy="restart web-1"}'
+  await expectAlerts({ [name]: '1x3' }, 'MandateWorkStuck', '2m', [
+    {
+      exp_labels: { ...labels, severity: 'critical' },
+      exp_annotations: {
+        summary: 'The work of election outbox does not stop on web-1',
+        description: 'No successor starts until it has ended. To hand over anyway: restart web-1',
+      },
+    },
+  ])
+})
+
 it('failing work fires although its error keeps changing, and names the latest one', async () => {
   const failing = (error: string): string =>
     `mandate_election_work_failing{job="shop",election="outbox",replica="web-1",error="${error}"}`

@@ -17,6 +17,7 @@ interface Letter {
   readonly election: string
   readonly token: string
   readonly to: string | null
+  readonly force?: boolean | undefined
   readonly answer?: Answer
 }
 
@@ -30,8 +31,8 @@ export async function askLeader(
   request: OperatorRequest,
   { signal }: Cancellable,
 ): Promise<Answer> {
-  const { election, token, to } = request
-  const letter: Letter = { id: context.env.random.id(), election, token: String(token), to }
+  const { election, token, to, force } = request
+  const letter: Letter = { id: context.env.random.id(), election, token: String(token), to, force }
   let name: string | undefined
   let stamp: bigint | undefined
   let answeredId: string | undefined
@@ -84,9 +85,9 @@ export class Mailbox {
   async open(row: NamedRow): Promise<void> {
     const letter = letterIn(this.#context, row)
     if (letter === undefined || letter.answer !== undefined) return
-    const { id, election, token, to } = letter
+    const { id, election, token, to, force } = letter
     if (this.#last?.id !== id)
-      this.#last = { id, answer: this.#deliver({ election, to, token: BigInt(token) }) }
+      this.#last = { id, answer: this.#deliver({ election, to, force, token: BigInt(token) }) }
     const answer = await this.#last.answer
     if (answer === undefined) this.#last = undefined
     else await this.#context.puts.add({ ...row, metadata: JSON.stringify({ ...letter, answer }) })

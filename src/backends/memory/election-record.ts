@@ -6,6 +6,7 @@ export type HandoverAnswer = 'told' | 'no-such-candidate'
 /** An operator's request to a leader. `answer` sends the result back to the arbiter. */
 export interface HandoverRequest {
   readonly to: string | null
+  readonly force: boolean | undefined
   answer(is: HandoverAnswer): void
 }
 

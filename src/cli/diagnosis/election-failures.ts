@@ -1,15 +1,26 @@
-/** Finds the elections whose leader work keeps failing, from the side elections in which replicas report that. */
-import type { Backend, Guarantee } from '../../contract/backend.ts'
+/** Finds the elections whose replicas report that the work keeps failing or does not stop, or that they are unhealthy. */
+import type { Backend, Guarantee, Metadata } from '../../contract/backend.ts'
 import { failureElectionName, reportedElection } from '../../contract/failure-names.ts'
+import { createElection } from '../../election/election.ts'
 import { failureReportOf, readFailureReport } from '../../election/failure-report.ts'
 import type { FailureReport } from '../../election/failure-report.ts'
+import { stuckWorkOf, type StuckWork } from '../../election/stuck-report.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
+import { ignoreRefusal } from './job-reports.ts'
 import { requestTimeoutOf } from './read-only-backend.ts'
-import type { ListedElection } from './spread-reports.ts'
 
-export interface ElectionFailure extends FailureReport {
-  readonly election: string
+export interface ListedElection {
+  readonly name: string
+  readonly state?: string | undefined
+  readonly leader: { readonly id: string; readonly metadata: Metadata } | null
+}
+
+export type ElectionFailure = { readonly election: string } & (FailureReport | StuckLeader)
+
+interface StuckLeader extends StuckWork {
+  readonly kind: 'stuck'
+  readonly replica: string
 }
 
 /** The list is empty unless a live replica reports a failure. @throws if the store does not answer in time */
@@ -29,10 +40,32 @@ export async function failuresNamed(
   return [{ election, ...found.report }]
 }
 
+/** The list is empty unless the live leader of `name` reports stuck work. @throws if the store does not answer in time */
+export async function stuckNamed(
+  backend: Backend<Guarantee>,
+  name: string,
+  deadLeaders: DeadLeaders,
+): Promise<readonly ElectionFailure[]> {
+  const election = createElection({ name, backend, logger: false })
+  const state = await election
+    .current({ signal: timeLimit(requestTimeoutOf(backend)) })
+    .catch(ignoreRefusal)
+    .finally(() => election.close())
+  const stuck = state?.type === 'led' ? stuckIn({ name, leader: state.leader }) : []
+  return stuck.length === 0 || (await deadLeaders.isDead(name)) ? [] : stuck
+}
+
+export function stuckIn({ name, state, leader }: ListedElection): readonly ElectionFailure[] {
+  if (leader === null || state === 'unknown') return []
+  const stuck = stuckWorkOf(leader.metadata)
+  return stuck === undefined ? [] : [{ election: name, kind: 'stuck', replica: leader.id, ...stuck }]
+}
+
 export function failuresIn(all: readonly ListedElection[]): readonly ElectionFailure[] {
   return all.flatMap(({ name, state, leader }) => {
     const election = reportedElection(name)
-    if (election === undefined || leader === null || state === 'unknown') return []
+    if (election === undefined) return stuckIn({ name, state, leader })
+    if (leader === null || state === 'unknown') return []
     const report = failureReportOf(leader)
     return report === undefined ? [] : [{ election, ...report }]
   })

@@ -1,5 +1,5 @@
 /** Presents the hundreds of elections of a spread as one report, with each replica's share. */
-import type { Backend, Guarantee, Metadata } from '../../contract/backend.ts'
+import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { spreadElectionName, spreadOfElection } from '../../contract/spread-names.ts'
 import type { SpreadPart } from '../../contract/spread-names.ts'
 import { createElection } from '../../election/election.ts'
@@ -13,6 +13,7 @@ import { decodeSeat } from '../../spread/seat-report.ts'
 import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
+import { stuckIn, type ElectionFailure, type ListedElection } from './election-failures.ts'
 import { requestTimeoutOf } from './read-only-backend.ts'
 
 /** The numbers of keys come from the plan, so they are null while there is none. */
@@ -23,6 +24,8 @@ export interface SpreadReport {
   readonly unledKeys: number | null
   readonly failingKeys: number
   readonly replicas: readonly ReplicaReport[]
+  /** The slots that cannot move because a key does not stop. Absent if there are none. */
+  readonly stuck?: readonly ElectionFailure[]
   readonly health: SpreadHealth
 }
 
@@ -44,13 +47,7 @@ export interface ReplicaReport {
   readonly steppedAside: boolean
 }
 
-type KnownLeader = { readonly id: string; readonly metadata: Metadata } | null
-
-export interface ListedElection {
-  readonly name: string
-  readonly state?: string
-  readonly leader: KnownLeader
-}
+type KnownLeader = ListedElection['leader']
 
 /** Separates a list of elections into the ordinary ones and the spreads that the others belong to. */
 export function foldSpreads<E extends ListedElection>(
@@ -143,7 +140,10 @@ function spreadReport(name: string, leaderOf: (part: SpreadPart) => KnownLeader)
     failingKeys: replicas.reduce((sum, { failingKeys }) => sum + failingKeys, 0),
     replicas,
   }
-  return { ...facts, health: spreadHealth(facts) }
+  const stuck = owners.flatMap((_, slot) =>
+    stuckIn({ name: spreadElectionName(name, `slot.${slot}`), leader: leaderOf(`slot.${slot}`) }),
+  )
+  return { ...facts, ...(stuck.length > 0 && { stuck }), health: spreadHealth(facts) }
 }
 
 function spreadHealth({

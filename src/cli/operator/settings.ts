@@ -23,6 +23,12 @@ export const operatorSettings = {
     parse: parseToken,
     show: String,
   },
+  force: {
+    flag: '--force',
+    help: 'hand over even if the work has not stopped a lease after it was told to, so it may overlap with its successor',
+    variable: null,
+    ...toggle,
+  },
 } satisfies SettingTable
 
 export const leaderSettings = {

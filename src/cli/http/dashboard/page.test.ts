@@ -50,7 +50,9 @@ test('a store is neutral while it holds nothing but the election of doctor', () 
 test('a crash loop explains a vacancy, and gives way to a report of the error or an outage', () => {
   const crashLoop = { election: 'billing', leaderships: 6, replica: 'web-1' }
   const looping = { name: 'billing', elections: vacant('billing'), crashLoop }
-  const failures = [{ election: 'billing', replica: 'web-1', error: 'no table', since: 0 }]
+  const failures = [
+    { kind: 'failing' as const, election: 'billing', replica: 'web-1', error: 'no table', since: 0 },
+  ]
   expect(titleOf(looping)).toBe('1 problem: billing keeps losing its leader')
   expect(titleOf({ ...looping, failures })).toBe('1 problem: billing keeps failing')
   expect(titleOf({ crashLoop, readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')

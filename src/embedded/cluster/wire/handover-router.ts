@@ -5,10 +5,10 @@
  */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { election, id } from './fields.ts'
-import { count, decimal, nullable, object, oneOf, type Read, type Tagged } from './shapes.ts'
+import { count, decimal, flag, nullable, object, oneOf, optional, type Read, type Tagged } from './shapes.ts'
 
 /** `token` identifies the leadership to end. `to` names the successor, or is null for the next in the queue. */
-const handoverRequest = object({ election, token: decimal, to: nullable(id) })
+const handoverRequest = object({ election, token: decimal, to: nullable(id), force: optional(flag) })
 const handoverAnswer = oneOf('told', 'no-such-candidate')
 
 /** The messages between peers. `id` is the number that the operator's peer gave to the request. */
