@@ -15,6 +15,7 @@ const benchmarks = {
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
+  ticks: { about: 'one tick on 3, 30 and 300 replicas', seconds: 180 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 60 },

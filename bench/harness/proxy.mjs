@@ -27,13 +27,16 @@ export async function startProxy({ port, url }, { delayMs = 0, onClient } = {}) 
   return proxy
 }
 
-/** Counts the statements of PostgreSQL, or the commands of Redis, in `requests`. */
-export async function startCountingProxy(server) {
+/** Counts PostgreSQL's statements or Redis's commands in `requests`. `naming` counts the packets with `word`. */
+export async function startCountingProxy(server, word) {
   const [protocol] = server.url.split(':')
-  const counted = { requests: 0 }
+  const counted = { requests: 0, naming: 0 }
   const onClient = (client) => {
     const count = requestCounter(protocol)
-    client.on('data', (bytes) => (counted.requests += count(bytes)))
+    client.on('data', (bytes) => {
+      counted.requests += count(bytes)
+      if (word !== undefined && bytes.includes(word)) counted.naming++
+    })
   }
   const { url } = await startProxy(server, { onClient })
   return Object.assign(counted, { url })

@@ -1,4 +1,6 @@
 // The schedulers that are compared. bench/README.md explains their settings.
+import { fileURLToPath } from 'node:url'
+import { condaServer } from '../../scripts/servers/conda.mjs'
 import { requireAlternative } from '../harness/alternatives.mjs'
 
 const QUEUE = 'jobs'
@@ -29,9 +31,10 @@ export const contenders = {
   'Graphile Worker': {
     store: 'postgres',
     library: 'graphile-worker',
-    async work({ url, jobs, expression, started }) {
+    async work({ url, jobs, expression, started, options }) {
       const { Logger, parseCronItems, run } = requireAlternative('graphile-worker')
       await run({
+        ...options,
         connectionString: url,
         logger: new Logger(() => () => undefined),
         taskList: Object.fromEntries(jobs.map((job) => [job, () => started(job)])),
@@ -62,17 +65,25 @@ export const contenders = {
   },
 }
 
+/** pg-boss and Graphile Worker need Node.js 22.18. If this one is older, all contenders get one from conda-forge. */
+export function nodeForQueues() {
+  if (process.versions.node.localeCompare('22.18', 'en', { numeric: true }) >= 0) return process.execPath
+  const node = condaServer({ name: 'nodejs', wanted: 'nodejs=24', programs: { node: 'bin/node' } })
+  const where = { cache: fileURLToPath(new URL('../../.cache/servers', import.meta.url)) }
+  return (node.find(where) ?? node.fetch(where)).programs.node
+}
+
 function mandate(store, second) {
-  async function open(url) {
+  async function open(url, options) {
     const [{ createJobs }, backends] = await Promise.all([import('mandate/jobs'), import(`mandate/${store}`)])
     const backend = backends[store]({ database: url, logger: false })
-    return createJobs({ name: QUEUE, backend, timezone: 'UTC', logger: false })
+    return createJobs({ name: QUEUE, backend, timezone: 'UTC', logger: false, ...options })
   }
   return {
     store,
     second,
-    async work({ url, jobs, expression, started }) {
-      const { cron } = await open(url)
+    async work({ url, jobs, expression, started, options }) {
+      const { cron } = await open(url, options)
       for (const job of jobs) cron(job, expression, () => started(job))
     },
     connect: async (url) => (await open(url)).trigger,

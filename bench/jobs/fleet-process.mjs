@@ -5,12 +5,10 @@ import { serveTasks } from '../harness/processes.mjs'
 import { stores } from '../servers/stores.mjs'
 
 const WORK_MS = 500
-const QUICK_WORK_MS = 20
 
 const { store, url, leaseMs } = JSON.parse(process.argv[2])
 const { [store]: open } = await import(`mandate/${store}`)
 const fleet = []
-let quickRuns = 0
 
 serveTasks({
   async grow({ replicas }) {
@@ -20,14 +18,6 @@ serveTasks({
       fleet.push(createJobs({ name: 'jobs', backend, candidate, logger: false }))
     }
   },
-  async runEverySecond() {
-    const work = () => {
-      quickRuns++
-      return sleep(QUICK_WORK_MS)
-    }
-    for (const jobs of fleet) jobs.every('sync', 1000, work)
-  },
-  quickRuns: async () => quickRuns,
   async tick() {
     const tick = Date.now()
     let runs = 0

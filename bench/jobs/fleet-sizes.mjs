@@ -1,4 +1,4 @@
-// The requests that one tick costs, by the number of replicas that compete for it.
+// The requests that one tick of `run()` costs, by the number of replicas that compete for it.
 import { sleep } from '../harness/figures.mjs'
 import { integer, significant, table } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
@@ -7,7 +7,6 @@ import { attempt, progress } from '../harness/section.mjs'
 import { stores, withServer } from '../servers/stores.mjs'
 
 const SIZES = { postgres: [3, 10, 30, 100], kubernetes: [3, 10, 30] }
-const FREQUENT_SIZES = [3, 10]
 /** So long that renewals and polls hardly add to the count of a single tick. */
 const LONG_LEASE_MS = 3_600_000
 const FLEET = new URL('fleet-process.mjs', import.meta.url)
@@ -23,13 +22,6 @@ export async function measureFleetSizes({ quick, stores: chosen }) {
       withServer(store, async (server) => rows.push(...(await grow(store, server, sizes)))),
     )
   }
-  // These fleets are nearly idle, so they run side by side.
-  const frequent = (chosen.includes('postgres') ? FREQUENT_SIZES : []).map((replicas) =>
-    attempt('a job every second', () =>
-      withServer('postgres', (server) => everySecond(server, replicas, quick ? 10 : 30)),
-    ),
-  )
-  rows.push(...(await Promise.all(frequent)))
   return rows.length === 0 ? [] : [table(rows)]
 }
 
@@ -50,25 +42,6 @@ async function grow(store, server, sizes) {
       rows.push(rowOf(stores[store].title, replicas, (await settled()) - before))
     }
     return rows
-  } finally {
-    await kill()
-  }
-}
-
-/** The average tick of a quick job. It has the default lease, so its count includes renewals and polls. */
-async function everySecond(server, replicas, seconds) {
-  progress(`a job every second on ${replicas} replicas`)
-  const { url, count } = await counted(server)
-  const { ask, kill } = await startWorker(FLEET, { store: 'postgres', url })
-  try {
-    await ask('grow', { replicas })
-    await ask('runEverySecond')
-    // Counting begins and ends between two ticks, after the first few, for which all replicas compete.
-    await sleep(5500 - (Date.now() % 1000))
-    const [requests, runs] = [count(), await ask('quickRuns')]
-    await sleep(seconds * 1000)
-    const perTick = (count() - requests) / ((await ask('quickRuns')) - runs)
-    return rowOf(`${stores.postgres.title}, every second`, replicas, perTick)
   } finally {
     await kill()
   }

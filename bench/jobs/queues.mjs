@@ -1,8 +1,6 @@
 // Mandate beside three job queues. Each contender gets two fleets with a server each: one idles and is then triggered,
 // and the other has all its jobs due every minute.
 import { execFileSync } from 'node:child_process'
-import { fileURLToPath } from 'node:url'
-import { condaServer } from '../../scripts/servers/conda.mjs'
 import { versionOf } from '../harness/alternatives.mjs'
 import { markdownTable, median, sleep } from '../harness/figures.mjs'
 import { duration, integer, significant } from '../harness/page.mjs'
@@ -10,7 +8,7 @@ import { startWorker, until } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
 import { progress } from '../harness/section.mjs'
 import { stores } from '../servers/stores.mjs'
-import { contenders } from './contenders.mjs'
+import { contenders, nodeForQueues } from './contenders.mjs'
 
 const REPLICAS = 3
 const JOBS = Array.from({ length: 20 }, (_, index) => `job-${index}`)
@@ -54,14 +52,6 @@ export async function compareWithQueues({ quick, stores: chosen }) {
   } finally {
     await Promise.all(fleets.map((fleet) => fleet.close()))
   }
-}
-
-/** pg-boss and Graphile Worker need Node.js 22.18. If this one is older, all contenders get one from conda-forge. */
-function nodeForQueues() {
-  if (process.versions.node.localeCompare('22.18', 'en', { numeric: true }) >= 0) return process.execPath
-  const node = condaServer({ name: 'nodejs', wanted: 'nodejs=24', programs: { node: 'bin/node' } })
-  const where = { cache: fileURLToPath(new URL('../../.cache/servers', import.meta.url)) }
-  return (node.find(where) ?? node.fetch(where)).programs.node
 }
 
 function figuresOf(name, busy, quiet, triggerMs, minutes) {

@@ -17,7 +17,7 @@ function folderOfUser() {
   return folder
 }
 
-export async function postgres() {
+export async function postgres({ connections = 300 } = {}) {
   const { programs } = installed('postgres')
   const cwd = folderOfUser()
   await promisify(execFile)(programs.initdb, ['-D', cwd, '-U', 'mandate', '-A', 'trust'], { ...user, cwd })
@@ -30,7 +30,7 @@ export async function postgres() {
     await client.end()
     return true
   }
-  const args = ['-D', cwd, '-k', '', '-p', String(port), '-c', 'max_connections=300']
+  const args = ['-D', cwd, '-k', '', '-p', String(port), '-c', `max_connections=${connections}`]
   // After SIGKILL its shared memory would stay allocated.
   const close = await serve(programs.postgres, args, { ...user, cwd, isReady, stopWith: 'SIGQUIT' })
   async function disconnect(ports) {

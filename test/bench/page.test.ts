@@ -28,6 +28,7 @@ describe('a published benchmark', () => {
         'faults',
         'databases',
         'jobs queues',
+        'ticks',
         'jobs replicas',
         'bursts',
         'spread',
