@@ -3,6 +3,7 @@ import { render, type ComponentChild } from 'preact'
 import { readRecording } from '../simulator/history/recording.ts'
 import { decodeRun } from '../simulator/plan/run-link.ts'
 import { App } from './page/app.tsx'
+import { focusStage } from './page/keys.ts'
 import { RecordingPage } from './page/recording.tsx'
 import { stories } from './page/stories.ts'
 import { Player } from './run/player.ts'
@@ -11,43 +12,47 @@ import { createScenario, OPENS_AT_MS } from './run/scenario.ts'
 
 const prefersStill = matchMedia('(prefers-reduced-motion: reduce)').matches
 
+/** Kept, so that a file that does not open leaves the run as it is. */
+let page: (problem: string | null) => ComponentChild = () => null
+
+/** @throws if the link is damaged */
 async function playerOf(hash: string): Promise<Player> {
-  const asked = new URLSearchParams(hash.slice(1))
+  // A link that was copied from a sentence may end with its punctuation.
+  const asked = new URLSearchParams(hash.slice(1).replace(/[^\w-]+$/, ''))
   const run = asked.get('run')
   if (run !== null) {
     const { atMs, ...scenario } = await decodeRun(run)
     return new Player(scenario, atMs)
   }
   const story = stories.find(({ id }) => id === asked.get('story'))
+  if (story === undefined && asked.has('story')) throw new RangeError('there is no such story')
   const player =
     story === undefined
       ? new Player(createScenario(), OPENS_AT_MS)
-      : new Player(story.scenario(), story.fromMs, story)
-  player.isPlaying = !prefersStill
+      : new Player(story.scenario(), Number(asked.get('at')) || story.fromMs, story)
+  player.isPlaying = !prefersStill && !asked.has('at')
   return player
 }
 
-function draw(page: ComponentChild): void {
+function draw(problem: string | null = null): void {
   const root = document.querySelector('#root')
-  if (root !== null) render(page, root)
+  if (root !== null) render(page(problem), root)
 }
 
-function show(player: Player, problem: string | null = null): void {
-  draw(<App player={player} problem={problem} onPlayer={show} onFile={(file) => void openRecording(file)} />)
-}
-
-/** `what`: the link or the file that did not open. */
-async function showProblem(what: string, error: unknown): Promise<void> {
-  const why = error instanceof Error ? error.message : String(error)
-  show(await playerOf(''), `${what} does not open: ${why}. Ask for it again, or play with this run.`)
+function show(player: Player): void {
+  page = (problem) => <App player={player} problem={problem} onPlayer={show} onFile={onFile} />
+  draw()
 }
 
 async function open(): Promise<void> {
-  try {
-    show(await playerOf(location.hash))
-  } catch (error) {
-    await showProblem('This link', error)
-  }
+  const player = await playerOf(location.hash).catch(() => undefined)
+  show(player ?? (await playerOf('')))
+  if (player === undefined)
+    draw(
+      'This link does not open, because it is damaged or cut off. Ask for it again, or play with this run.',
+    )
+  else if (player.chapter !== null) focusStage()
+  scrollTo(0, 0)
 }
 
 async function openRecording(file: File): Promise<void> {
@@ -55,17 +60,23 @@ async function openRecording(file: File): Promise<void> {
     const run = new RecordedRun(readRecording(await file.text()))
     // So that a link to the start page changes the address.
     history.replaceState(null, '', '#recording')
-    draw(<RecordingPage run={run} onFile={(next) => void openRecording(next)} />)
-  } catch (error) {
-    await showProblem('This file', error)
+    page = (problem) => <RecordingPage run={run} problem={problem} onFile={onFile} />
+    draw()
+  } catch {
+    draw('This file does not open, because it is not a recording of “mandate simulate”.')
   }
+  scrollTo(0, 0)
+}
+
+function onFile(file: File): void {
+  void openRecording(file)
 }
 
 addEventListener('dragover', (event) => event.preventDefault())
 addEventListener('drop', (event) => {
   event.preventDefault()
   const file = event.dataTransfer?.files[0]
-  if (file !== undefined) void openRecording(file)
+  if (file !== undefined) onFile(file)
 })
 addEventListener('hashchange', () => void open())
 void open()

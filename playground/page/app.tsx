@@ -19,7 +19,7 @@ import { Tools, type Tool } from './tools.tsx'
 
 interface AppProps {
   readonly player: Player
-  /** Why the link did not open. */
+  /** Why a link or a file did not open. */
   readonly problem: string | null
   readonly onPlayer: (player: Player) => void
   readonly onFile: (file: File) => void
@@ -28,10 +28,12 @@ interface AppProps {
 export function App({ player, problem, onPlayer, onFile }: AppProps) {
   useChanges(player)
   useEffect(() => listenToKeys(player), [player])
+  const { chapter } = player
   useEffect(() => {
-    const { chapter } = player
+    // The address would bring back a story that was left.
+    if (chapter === null && location.hash.startsWith('#story=')) history.replaceState(null, '', '#')
     document.title = `${chapter === null ? '' : `${chapter.story.title} · `}Mandate playground`
-  }, [player])
+  }, [chapter])
   const begin = (scenario: Scenario): void => {
     const next = new Player(scenario, OPENS_AT_MS)
     next.play(true)
@@ -43,7 +45,7 @@ export function App({ player, problem, onPlayer, onFile }: AppProps) {
         <Share player={player} />
       </Header>
       <main>
-        <Stage player={player} onPlayer={onPlayer} />
+        <Stage player={player} />
         <aside>
           <StoryList current={player.chapter?.story.id} />
           <SetUp player={player} onScenario={begin} />
@@ -59,19 +61,14 @@ export function App({ player, problem, onPlayer, onFile }: AppProps) {
 }
 
 /** All that moves. */
-function Stage({ player, onPlayer }: Pick<AppProps, 'player' | 'onPlayer'>) {
+function Stage({ player }: Pick<AppProps, 'player'>) {
   const [tool, setTool] = useState<Tool>('kill')
   useFrames(player)
   const { chapter, lanes, scenario } = player
-  const leave = (): void => {
-    // The address would bring the story back.
-    history.replaceState(null, '', '#')
-    onPlayer(new Player(scenario, player.nowMs))
-  }
   return (
-    <div class="stage">
+    <div class="stage" tabindex={-1}>
       {chapter !== null ? (
-        <Guide player={player} chapter={chapter} onLeave={leave} />
+        <Guide player={player} chapter={chapter} />
       ) : scenario.finding !== undefined ? (
         <Failure
           playback={player}
@@ -93,19 +90,26 @@ function Stage({ player, onPlayer }: Pick<AppProps, 'player' | 'onPlayer'>) {
 }
 
 function Share({ player }: { readonly player: Player }) {
-  const [isCopied, setCopied] = useState(false)
+  const [result, setResult] = useState<string | null>(null)
   const share = async (): Promise<void> => {
-    const { scenario, nowMs } = player
-    history.replaceState(null, '', `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`)
-    // Not every browser lets a page write there. The address bar has the link as well.
-    await navigator.clipboard?.writeText(location.href).catch(() => undefined)
-    setCopied(true)
-    setTimeout(() => setCopied(false), 2000)
+    const { scenario, nowMs, chapter } = player
+    const link =
+      chapter === null
+        ? `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`
+        : `#story=${chapter.story.id}&at=${Math.ceil(nowMs)}`
+    history.replaceState(null, '', link)
+    try {
+      await navigator.clipboard.writeText(location.href)
+      setResult('Link copied')
+    } catch {
+      setResult('Copy the address bar')
+    }
+    setTimeout(() => setResult(null), 3000)
   }
   return (
     <button type="button" class="share" onClick={() => void share()}>
       <Icon name="link" />
-      <span aria-live="polite">{isCopied ? 'Link copied' : 'Share this moment'}</span>
+      <span aria-live="polite">{result ?? 'Share this moment'}</span>
     </button>
   )
 }
@@ -118,7 +122,10 @@ function Legend() {
         <dt class="lease" />
         <dd>The lease of a leader. It drains unless a majority renews it.</dd>
         <dt class="token" />
-        <dd>A token and its colour: one leadership. Each has a higher token than the one before.</dd>
+        <dd>
+          A token and its colour: one leadership. Each has a higher token than the one before. The classic
+          bully has ranks instead: 2.3 is epoch 2 of p3.
+        </dd>
         <dt class="question" />
         <dd>A question to another peer, such as a request for a vote. A tick or a cross is the answer.</dd>
         <dt class="write" />

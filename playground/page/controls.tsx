@@ -59,6 +59,6 @@ export function Controls({ playback }: { readonly playback: Playback }) {
 }
 
 function speedText(speed: number): string {
-  if (speed > 0.95) return `${speed.toFixed(speed < 3 ? 1 : 0)} ×`
+  if (speed > 0.3) return `${speed.toFixed(speed < 3 ? 1 : 0)} ×`
   return `1/${Math.round(1 / speed)}`
 }

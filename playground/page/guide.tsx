@@ -1,16 +1,15 @@
 /** The text of the running story, with its question. */
 import type { Player } from '../run/player.ts'
 import type { Chapter } from '../run/story.ts'
+import { focusStage } from './keys.ts'
 import { stories } from './stories.ts'
 
 interface GuideProps {
   readonly player: Player
   readonly chapter: Chapter
-  /** Leaves the story where it is. */
-  readonly onLeave: () => void
 }
 
-export function Guide({ player, chapter, onLeave }: GuideProps) {
+export function Guide({ player, chapter }: GuideProps) {
   const { story, answers, begins } = chapter
   const { nowMs } = player
   const at = chapter.stepAt(nowMs)
@@ -20,6 +19,15 @@ export function Guide({ player, chapter, onLeave }: GuideProps) {
   const place = stories.indexOf(story)
   const next = stories[place + 1]
   const isOver = chapter.isWhole && nowMs >= (begins.at(-1) ?? Infinity)
+  const choose = (choice: number): void => {
+    focusStage()
+    player.answer(choice)
+  }
+  const leave = (): void => {
+    focusStage()
+    player.change((scenario) => scenario)
+    player.play(true)
+  }
   return (
     <section class="guide" aria-labelledby="title">
       <h1 id="title">{story.title}</h1>
@@ -45,7 +53,7 @@ export function Guide({ player, chapter, onLeave }: GuideProps) {
             <p class="question">{question.text}</p>
             <div class="answers">
               {question.answers.map((answer, choice) => (
-                <button key={answer} type="button" onClick={() => player.answer(choice)}>
+                <button key={answer} type="button" onClick={() => choose(choice)}>
                   {answer}
                 </button>
               ))}
@@ -56,7 +64,7 @@ export function Guide({ player, chapter, onLeave }: GuideProps) {
       {isOver && (
         <p class="next">
           {next !== undefined && <a href={`#story=${next.id}`}>{`Next: ${next.title}`}</a>}
-          <button type="button" onClick={onLeave}>
+          <button type="button" onClick={leave}>
             Play on without a guide
           </button>
         </p>

@@ -12,6 +12,9 @@ const MESSAGES_SPEED_MAX = 0.6
 /** It grows in steps, because everything on it has to be drawn again then. */
 const TIME_LINE_MS = { least: 8000, step: 2000, most: 40_000 }
 
+/** The claims that a slow clock breaks. */
+const OUTLASTED = new Set(['withdrawn-is-over', 'freed-after-loss'])
+
 interface LaneProps {
   readonly lane: Lane
   readonly player: Player
@@ -55,8 +58,8 @@ export function LaneView({ lane, player, tool }: LaneProps) {
       />
       {run.engine === 'raft' && player.lanes.length === 1 && (
         <p class="roles">
-          Raft’s own leader only <b>keeps the log</b>. That log says who is your <b>leader</b>, which can be
-          any peer.
+          Raft’s own leader only <b>keeps the log</b>. That log says who is your <b>leader</b>, and who waits
+          in line: <b>{run.line().join(', ') || 'nobody'}</b>.
         </p>
       )}
       <TimeLine
@@ -85,7 +88,7 @@ function Sums({ lane: { history, run }, nowMs }: { readonly lane: Lane; readonly
   return (
     <ul class="sums">
       <li class={overlapMs > 0 ? 'bad' : 'good'}>
-        {overlapMs > 0 ? `two leaders for ${(overlapMs / 1000).toFixed(2)} s` : 'never two leaders'}
+        {overlapMs > 0 ? `more than one leader for ${(overlapMs / 1000).toFixed(2)} s` : 'never two leaders'}
       </li>
       <li class={harmful > 0 ? 'bad' : ''}>
         {`old writes: ${late.length - harmful} refused, ${harmful} taken`}
@@ -93,7 +96,9 @@ function Sums({ lane: { history, run }, nowMs }: { readonly lane: Lane; readonly
       {run.failure !== null && <li class="bad">{`The core failed: ${run.failure}`}</li>}
       {broken !== undefined && (
         <li class="bad" title={broken.message}>
-          {`broken: ${broken.claim.replaceAll('-', ' ')}`}
+          {OUTLASTED.has(broken.claim)
+            ? 'a leader outlasted its lease'
+            : `broken: ${broken.claim.replaceAll('-', ' ')}`}
         </li>
       )}
     </ul>

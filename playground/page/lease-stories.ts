@@ -40,7 +40,7 @@ export const pausedLeader: Story = {
       of(({ now }, { history }) => history.marks.some(({ atMs }) => now > atMs + 100)),
     ),
     tell(
-      'Now let the resource take old tokens (under “Set up”), go back, and see the harm.',
+      'To see the harm, untick “The resource refuses old tokens” under “Set up”, and go back to 4.5 s.',
       of(({ now }) => now > 5200),
     ),
   ],

@@ -1,53 +1,112 @@
-/** The state of a run in a sentence. It has no numbers that change all the time, because screen readers read it out. */
+/** The state of a run in words. They have no numbers that change all the time, because screen readers read them out. */
 import type { Lane } from '../run/history.ts'
+import type { Leader } from '../run/resource.ts'
+import type { Run } from '../run/run.ts'
 
 export interface Narrated {
   readonly text: string
   readonly isAlarming: boolean
 }
 
-export function narrate({ run, history }: Lane): Narrated {
-  const peers = run.peers()
-  const leading = run.leading().map(({ peer, leadership }) => ({
-    id: peers[peer]!.id,
-    life: peers[peer]!.life,
-    token: run.tokenName(leadership.token),
-  }))
-  const [first] = leading
-  if (first !== undefined && leading.length > 1) {
-    const names = leading.map(({ id, token }) => `${id} with ${token}`).join(' and ')
-    const harm = run.resource.isGuarded
-      ? 'The resource refuses writes of the older one.'
-      : 'Nothing keeps the older leader from doing harm.'
-    return { text: `Two lead at once: ${names}. ${harm}`, isAlarming: true }
-  }
-  if (first?.life === 'paused')
-    return calm(
-      `${first.id} stands still, and will go on as the leader when it wakes up before its lease ends.`,
-    )
-  if (first !== undefined) {
-    const gapMs = history.gapMs(run.now)
-    const since = gapMs === 0 ? '' : `, ${(gapMs / 1000).toFixed(2)} s after the last leader`
-    return calm(`${first.id} leads with ${first.token}${since}.`)
-  }
-  const running = peers.filter(({ life }) => life === 'running')
-  if (run.engine !== 'classic' && running.length <= peers.length / 2)
-    return calm(`${running.length} of ${peers.length} peers run. That is not a majority, so nobody may lead.`)
-  const asking = peers.find(({ role }) => ['asks around', 'candidate', 'asks', 'proposes'].includes(role))
-  if (asking !== undefined) return calm(`${asking.id} asks the others for their votes.`)
-  const late = peers.find(({ lease }) => lease !== null)
-  if (late !== undefined) {
-    const what = late.life === 'dead' ? 'is dead' : 'led'
-    return calm(
-      `${late.id} ${what}, but the others cannot be sure that it stopped. They wait for the end of its lease.`,
-    )
-  }
-  const keeper = running.find(({ role }) => role === 'keeps the log')
-  if (keeper !== undefined)
-    return calm(`${keeper.id} keeps the log now. A majority has to store who leads next.`)
-  return calm(history.wasLed(run.now) ? 'Nobody leads.' : 'Nobody leads yet.')
+/** A write with an old token is mentioned for this long. */
+const LATE_WRITE_MS = 1000
+const ASKING_ROLES = new Set(['asks around', 'candidate', 'asks', 'proposes'])
+const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine']
+const list = new Intl.ListFormat('en-GB')
+
+/** The caption of a ring. */
+export function narrate(lane: Lane): Narrated {
+  const { run } = lane
+  const [first, second] = run.leading()
+  const state = first === undefined ? vacancy(lane) : second === undefined ? reign(lane, first) : rivalry(run)
+  const late = run.resource.late.findLast(({ atMs }) => run.now - atMs < LATE_WRITE_MS)
+  if (late === undefined) return { text: state, isAlarming: second !== undefined }
+  const isTaken = late.kind === 'harmful'
+  const write = `The resource ${isTaken ? 'took' : 'refused'} an outdated write of ${run.peers()[late.peer]?.id}.`
+  return { text: `${state} ${write}`, isAlarming: isTaken || second !== undefined }
 }
 
-function calm(text: string): Narrated {
-  return { text, isAlarming: false }
+/** The heading above the rings. */
+export function headingOf(lanes: readonly Lane[]): string {
+  const [lane, other] = lanes
+  if (lane === undefined || other !== undefined)
+    return 'Both clusters meet the same faults. Compare what they do.'
+  const { run, history } = lane
+  const [leader, ...rivals] = run.leading()
+  const lives = run.lives()
+  if (rivals.length > 0) return `There are ${NUMBERS[rivals.length + 1]} leaders at once.`
+  if (leader === undefined) {
+    if (hasTooFew(run)) return 'Too few processes run to elect a leader.'
+    return history.wasLed(run.now) ? 'Nobody leads at the moment.' : 'These processes have no leader yet.'
+  }
+  if (lives[leader.peer] === 'paused') return 'The leader is paused, and its lease is running out.'
+  if (lives.some((life) => life !== 'running') || run.cuts().length > 0)
+    return `${run.peers()[leader.peer]?.id} is the leader. Kill it, and see what the others do.`
+  return `These ${NUMBERS[lives.length]} processes have elected a leader. Kill it, and watch the others choose a new one.`
+}
+
+/** Whether an election would fail even on a whole network. */
+export function hasTooFew(run: Run): boolean {
+  return run.lives().filter((life) => life === 'running').length < quorumOf(run)
+}
+
+function quorumOf(run: Run): number {
+  return run.engine === 'classic' ? 1 : Math.floor(run.lives().length / 2) + 1
+}
+
+/** The peers that run and reach enough others to be elected. Only they are said to act. */
+function ablePeers(run: Run) {
+  const peers = run.peers()
+  const reachOf = (from: number): number =>
+    peers.filter(({ life }, to) => life === 'running' && !run.isCut(from, to)).length
+  return peers.filter(({ life }, at) => life === 'running' && reachOf(at) >= quorumOf(run))
+}
+
+function rivalry(run: Run): string {
+  const names = run
+    .leading()
+    .map(({ peer, leadership }) => `${run.peers()[peer]?.id} with ${run.tokenName(leadership.token)}`)
+  return `There are ${NUMBERS[names.length]} leaders: ${list.format(names)}.`
+}
+
+function reign({ run, history }: Lane, { peer, colour, leadership }: Leader): string {
+  const leader = run.peers()[peer]!
+  if (leader.life === 'paused')
+    return `${leader.id} is paused, and stays the leader if it wakes up before its lease ends.`
+  const leads = `${leader.id} leads with ${run.tokenName(leadership.token)}`
+  if (!ablePeers(run).includes(leader)) return `${leads}, but reaches no majority that could renew its lease.`
+  const gapMs = history.gapMs(colour, run.now)
+  return `${leads}${gapMs === 0 ? '' : `, ${(gapMs / 1000).toFixed(2)} s after the last leader`}. ${REASONS[run.engine]}`
+}
+
+/** Why a peer is the one that leads. */
+const REASONS = {
+  raft: 'It was the first in line that answered. Votes only decide who keeps the log.',
+  paxos: 'A majority accepted its ballot.',
+  bully: 'It won the vote, in which peers with higher numbers go first.',
+  classic: 'It needed no vote, and peers with higher numbers go first.',
+}
+
+function vacancy({ run, history }: Lane): string {
+  const peers = run.peers()
+  const able = ablePeers(run)
+  if (hasTooFew(run)) {
+    const running = peers.filter(({ life }) => life === 'running').length
+    if (running === 0) return 'No peer runs.'
+    return `Only ${running} of ${peers.length} peers ${running === 1 ? 'runs' : 'run'}. That is no majority, so nobody can be elected.`
+  }
+  if (able.length === 0) return 'No side has a majority, so nobody can be elected.'
+  const asking = able.find(({ role }) => ASKING_ROLES.has(role))
+  if (asking !== undefined)
+    return `${asking.id} asks ${run.engine === 'raft' ? 'for votes, to keep the log' : 'the others whether it may lead'}.`
+  const late = peers.find(({ lease }) => lease !== null)
+  if (late !== undefined) {
+    const fate = `${late.id} ${late.life === 'dead' ? 'is dead' : 'has stopped leading'}`
+    return run.mode === 'time' && run.engine !== 'classic'
+      ? `${fate}, but the others cannot be sure of that. They wait for the end of its lease.`
+      : `${fate}. The others replace it as soon as they suspect that.`
+  }
+  const keeper = able.find(({ role }) => role === 'keeps the log')
+  if (keeper !== undefined) return `${keeper.id} keeps the log. A majority has to store who leads next.`
+  return history.wasLed(run.now) ? 'Nobody leads.' : 'Nobody leads yet.'
 }

@@ -14,10 +14,15 @@ interface OpenProps {
   readonly onFile: (file: File) => void
 }
 
-export function RecordingPage({ run, onFile }: OpenProps & { readonly run: RecordedRun }) {
+interface RecordingProps extends OpenProps {
+  readonly run: RecordedRun
+  readonly problem: string | null
+}
+
+export function RecordingPage({ run, problem, onFile }: RecordingProps) {
   return (
     <>
-      <Header problem={null} />
+      <Header problem={problem} />
       <main>
         <RecordingStage run={run} />
         <aside>

@@ -2,7 +2,7 @@
 import type { MessageFacts, Pair, PeerFacts } from '../view/facts.ts'
 import type { Player } from '../run/player.ts'
 import type { Run } from '../run/run.ts'
-import { withCuts, withDeed } from '../run/scenario.ts'
+import { NEVER_MS, withCuts, withDeed } from '../run/scenario.ts'
 
 export const tools = {
   kill: 'kill',
@@ -14,7 +14,6 @@ export type Tool = keyof typeof tools
 
 /** Far beyond the drift that the timing allows for. */
 const SLOW_CLOCK = 0.7
-const FOREVER_MS = 1e9
 
 /** The effect of a click on the peer, as text. */
 export function deedOf(tool: Tool, player: Player, { id, life, clockRate }: PeerFacts): string {
@@ -31,7 +30,7 @@ export function press(tool: Tool, player: Player, peer: PeerFacts): void {
     if (life === 'dead' || (life === 'paused' && tool === 'pause'))
       return withDeed(scenario, atMs, { type: 'start', process })
     if (tool === 'kill') return withDeed(scenario, atMs, { type: 'crash', process, backAfterMs: null })
-    if (tool === 'pause') return withDeed(scenario, atMs, { type: 'pause', process, forMs: FOREVER_MS })
+    if (tool === 'pause') return withDeed(scenario, atMs, { type: 'pause', process, forMs: NEVER_MS })
     if (tool === 'clock')
       return withDeed(scenario, atMs, { type: 'skew', process, rate: clockRate === 1 ? SLOW_CLOCK : 1 })
     const part = partOf(player)
@@ -97,6 +96,7 @@ export function Tools({ tool, onTool }: ToolsProps) {
           <span>{text}</span>
         </label>
       ))}
+      <small>A second click undoes it.</small>
     </fieldset>
   )
 }

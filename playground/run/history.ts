@@ -46,12 +46,13 @@ export class History {
     return this.#leaderships(ms).length > 0
   }
 
-  /** The time without a leader before the newest one; 0 if there was none. */
-  gapMs(ms: number): number {
-    const before = this.#leaderships(ms)
-    const newest = before.pop()
-    if (newest === undefined || before.length === 0) return 0
-    return Math.max(0, newest.fromMs - Math.max(...before.map(({ toMs }) => toMs)))
+  /** The time without a leader before the leadership with this colour; 0 if there was none. */
+  gapMs(colour: number, ms: number): number {
+    const all = this.#leaderships(ms)
+    // A leadership that has only just begun is in the next sample.
+    const fromMs = all.find((span) => span.colour === colour)?.fromMs ?? SAMPLE_MS * Math.ceil(ms / SAMPLE_MS)
+    const ends = all.filter((span) => span.colour < colour).map(({ toMs }) => toMs)
+    return ends.length === 0 ? 0 : Math.max(0, fromMs - Math.max(...ends))
   }
 
   /** How long there were two leaders at once. */

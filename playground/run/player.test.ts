@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { crash } from '../page/story-parts.ts'
 import { Player } from './player.ts'
-import { createScenario, withCuts, withDeed, type Deed } from './scenario.ts'
+import { createScenario, withCuts, withDeed, withWeather, type Deed } from './scenario.ts'
 
 const picture = ({ lanes, nowMs }: Player) =>
   lanes.map(({ run, history }) => ({
@@ -52,6 +53,20 @@ test('a new cut of links replaces the one before', () => {
   expect(player.lanes[0]?.run.cuts()).toEqual([[1, 2]])
   player.change((scenario, atMs) => withCuts(scenario, atMs, []))
   expect(player.lanes[0]?.run.cuts()).toEqual([])
+})
+
+test('a change after going back drops the whole old future, including the ends of faults', () => {
+  const actions = [crash(2100, 'p4', 3000), { at: 2100, type: 'pause', process: 'p5', forMs: 3000 } as const]
+  const player = new Player(createScenario({ peers: 5, actions }), 2200)
+  player.change((scenario, atMs) => withCuts(scenario, atMs, [['p1', 'p2']]))
+  player.goTo(5000)
+  player.change((scenario, atMs) => withCuts(scenario, atMs, []))
+  player.change((scenario, atMs) => withDeed(scenario, atMs + 500, crash(0, 'p1')))
+  player.goTo(4000)
+  player.change((scenario, atMs) => withWeather(scenario, atMs, { drop: 0.1 }))
+  player.goTo(7000)
+  expect(player.lanes[0]?.run.cuts()).toEqual([[0, 1]])
+  expect(player.lanes[0]?.run.lives()).toEqual(['running', 'running', 'running', 'dead', 'paused'])
 })
 
 test('a paused peer and a dead one go on when they are started', () => {

@@ -5,7 +5,7 @@
 import { History, SAMPLE_MS, type Lane } from './history.ts'
 import { Playback, speedFor } from './playback.ts'
 import { Run } from './run.ts'
-import type { Scenario } from './scenario.ts'
+import { withoutFuture, type Scenario } from './scenario.ts'
 import { Chapter, type Story } from './story.ts'
 
 /** Two minutes of seven peers take a second to run again, which is as long as a click may take. */
@@ -18,7 +18,7 @@ const AFTERMATH_MS = 10_000
 export class Player extends Playback {
   scenario: Scenario
   lanes: readonly Lane[] = []
-  readonly chapter: Chapter | null
+  chapter: Chapter | null
   /** The latest time that was on the screen. */
   seenMs = 0
   /** So far the history is known. */
@@ -50,7 +50,6 @@ export class Player extends Playback {
     }))
     this.#knownMs = 0
     if (this.chapter === null) return
-    this.chapter.begins = [this.chapter.story.fromMs]
     while (this.#poll());
   }
 
@@ -90,10 +89,11 @@ export class Player extends Playback {
 
   // ---- changes -----------------------------------------------------------------------------------------------------------
 
-  /** Everything up to now stays as it was. */
+  /** Keeps what was done up to now, and drops the rest. A story ends here, because its text would no longer fit. */
   change(next: (scenario: Scenario, atMs: number) => Scenario): void {
     const { nowMs } = this
-    this.scenario = next(this.scenario, nowMs)
+    this.chapter = null
+    this.scenario = next(withoutFuture(this.scenario, nowMs), nowMs)
     this.#begin()
     // Shows the change at once, and not with the next frame.
     this.goTo(nowMs + 1)

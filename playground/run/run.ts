@@ -148,6 +148,12 @@ export class Run {
     })
   }
 
+  /** The candidates that wait for their turn. Only Raft keeps such a line. */
+  line(): readonly string[] {
+    const { claims } = this.#world
+    return 'lineOf' in claims ? claims.lineOf(this.election) : []
+  }
+
   messages(): readonly MessageFacts[] {
     return (this.#present.messages ??= this.#messages())
   }

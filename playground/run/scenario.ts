@@ -13,7 +13,7 @@ export const engineNames: Readonly<Record<RunEngine, string>> = {
 export type Scenario = Omit<LinkedRun, 'atMs'>
 
 /** So that no run of the page ends, and no fault is healed by itself. */
-const NEVER_MS = 1e9
+export const NEVER_MS = 1e9
 
 /** By then a new cluster has a leader. */
 export const OPENS_AT_MS = 2000
@@ -71,10 +71,25 @@ export function createScenario({
 export type Deed = Untimed<CoreAction>
 type Untimed<Action> = Action extends CoreAction ? Omit<Action, 'at'> : never
 
-/** The future that was planned before is dropped, so what is done at `atMs` is the last action. */
+/**
+ * Drops all that was planned after `atMs`, including the ends of the faults that last until then. A violation that the
+ * simulator found goes too, because it may not happen any more.
+ */
+export function withoutFuture({ plan, finding: _, ...scenario }: Scenario, atMs: number): Scenario {
+  const actions = plan.actions.flatMap((action): CoreAction | [] => {
+    const lasts = (ms: number | null): boolean => action.at + (ms ?? 0) > atMs
+    if (action.at > atMs) return []
+    // A cut in one direction only loses the message that was clicked.
+    if (action.type === 'cut' && action.ways.length > 1 && lasts(action.forMs))
+      return { ...action, forMs: null }
+    if (action.type === 'crash' && lasts(action.backAfterMs)) return { ...action, backAfterMs: null }
+    return action.type === 'pause' && lasts(action.forMs) ? { ...action, forMs: NEVER_MS } : action
+  })
+  return { ...scenario, plan: { ...plan, actions } }
+}
+
 export function withDeed({ plan, ...scenario }: Scenario, atMs: number, deed: Deed): Scenario {
-  const past = plan.actions.filter(({ at }) => at <= atMs)
-  return { ...scenario, plan: { ...plan, actions: [...past, { ...deed, at: atMs }] } }
+  return { ...scenario, plan: { ...plan, actions: [...plan.actions, { ...deed, at: atMs }] } }
 }
 
 /** From `atMs` on exactly these links are cut, in both directions. */
@@ -83,10 +98,9 @@ export function withCuts(
   atMs: number,
   pairs: readonly (readonly [string, string])[],
 ): Scenario {
-  const past = plan.actions.flatMap((action): readonly CoreAction[] => {
-    if (action.at > atMs) return []
+  const past = plan.actions.map((action): CoreAction => {
     const isOver = action.type === 'cut' && action.at + (action.forMs ?? Infinity) <= atMs
-    return [action.type === 'cut' && !isOver ? { ...action, forMs: atMs - action.at } : action]
+    return action.type === 'cut' && !isOver ? { ...action, forMs: atMs - action.at } : action
   })
   const ways = pairs.flatMap(([one, other]) => [[one, other] as const, [other, one] as const])
   const cut: readonly CoreAction[] = ways.length === 0 ? [] : [{ at: atMs, type: 'cut', ways, forMs: null }]

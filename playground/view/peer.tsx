@@ -43,7 +43,11 @@ function StillPeer({ peer, place: [x, y], count, lastIndex, deed, onPress }: Pee
       transform={`translate(${x} ${y}) scale(${scaleOf(count)})`}
       aria-label={`${describePeer(peer)}${deed === undefined ? '' : ` Press to ${deed}.`}`}
       data-peer={id}
-      onClick={onPress}
+      onClick={({ currentTarget }) => {
+        // After a click, Space should pause the run instead of pressing this peer again.
+        currentTarget.blur()
+        onPress?.()
+      }}
       {...button}
     >
       <circle class="focus" r="50" />

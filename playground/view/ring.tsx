@@ -157,16 +157,16 @@ interface WriteProps {
   readonly from: Point
 }
 
-/** It stops at the guard, in front of the resource. */
+/** It stops at the guard, in front of the resource. Only a harmful one gets in. */
 function Write({ write: { way, colour, verdict }, from: [left, top] }: WriteProps) {
-  const part = 0.75 - 0.5 * way
+  const part = verdict === 'harmful' ? 0.1 : 0.75 - 0.5 * way
   return (
     <g
       class={`write ${colourClass(colour)} ${verdict}`}
       transform={`translate(${left * part} ${top * part})`}
     >
       <rect x="-5" y="-5" width="10" height="10" rx="2" transform="rotate(45)" />
-      {(verdict === 'refused' || verdict === 'harmful') && <path d="M-7-7 7 7M7-7-7 7" />}
+      {verdict === 'refused' && <path d="M-7-7 7 7M7-7-7 7" />}
     </g>
   )
 }

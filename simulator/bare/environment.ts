@@ -83,6 +83,7 @@ export interface BareEnv<W extends Words> {
   readonly machines: readonly Machine<W>[]
   /** The machine of the last elected candidate. */
   readonly holder: string
+  readonly claims: { readonly leading: ReadonlySet<Leadership> }
   /**
    * The machine whose process leads the cluster. In an engine without a cluster leader, the one of the last elected
    * candidate.

@@ -163,7 +163,9 @@ export class Faults<W extends Words> {
   }
 
   #named(name: string): Machine<W> | undefined {
-    const { clusterLeader, holder } = this.#world
+    const { clusterLeader, holder, claims } = this.#world
+    if (name === '@leader')
+      return this.#world.machineOf([...claims.leading].findLast((one) => one.isValid())?.plan.process ?? '')
     if (name === '@raft') return this.#world.machineOf(clusterLeader)
     return this.#world.machineOf(name === '@holder' ? holder : name)
   }

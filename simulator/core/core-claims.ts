@@ -6,7 +6,12 @@ import { voteResult } from '../../src/embedded/protocols/quorum/majority.ts'
 import type { Configuration } from '../../src/embedded/protocols/quorum/types.ts'
 import type { Entry } from '../../src/embedded/protocols/raft/types.ts'
 import type { SessionKey, Withdrawal } from '../../src/embedded/protocols/support/types.ts'
-import { apply, createRegistry, type Registry } from '../../src/embedded/protocols/registry/registry.ts'
+import {
+  apply,
+  createRegistry,
+  electionState,
+  type Registry,
+} from '../../src/embedded/protocols/registry/registry.ts'
 import type { Command, RegistryEvent } from '../../src/embedded/protocols/registry/types.ts'
 import type { Leadership } from '../bare/candidate.ts'
 import { about } from '../bare/leadership-claims.ts'
@@ -46,6 +51,11 @@ export class CoreClaims extends SupportClaims<(typeof names)[number]> {
 
   protected override isSuperseded(session: SessionKey): boolean {
     return this.#superseded.has(session)
+  }
+
+  /** The candidates that wait according to the committed log, in the order in which they would win. */
+  lineOf(election: string): readonly string[] {
+    return electionState(this.#registry, election)?.waiting.map(({ id }) => id) ?? []
   }
 
   /** An entry is known to be committed for the first time. */

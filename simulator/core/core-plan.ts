@@ -51,8 +51,8 @@ export interface CandidatePlan {
 }
 
 /**
- * `process` may also be `@raft`, the present leader of the cluster, or `@holder`, where the last elected candidate
- * still leads.
+ * `process` may also be `@raft`, the present leader of the cluster, `@holder`, the process of the last elected
+ * candidate, or `@leader`, that of the newest leadership which is still valid.
  */
 export type CoreAction = { readonly at: number } & (
   | { readonly type: 'crash'; readonly process: string; readonly backAfterMs: number | null }

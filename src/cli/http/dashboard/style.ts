@@ -65,6 +65,7 @@ progress { width: 97px; height: 6px; margin-right: 6px; overflow: hidden; vertic
 #picture { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 340px), 1fr)); gap: 10px 40px; align-items: center; padding-bottom: 16px; }
 #picture:not(:has(svg, button, [role='status']:not(:empty))) { display: none; }
 #picture figure { margin: 0; }
+figcaption { min-height: 0; }
 .ring { height: min(38vh, 340px); }
 .rows svg { min-height: 0; }
 .time-line li { height: 22px; line-height: 22px; max-width: 14em; overflow: hidden; text-overflow: ellipsis; white-space: nowrap; direction: rtl; }
