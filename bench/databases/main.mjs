@@ -46,7 +46,8 @@ async function measureCalls(store, server) {
   for (const call of ['campaign', 'lead', 'start']) {
     progress(`${store}: ${count} elections under ${call}()`)
     const worker = await connect(store, server, { delayMs: 0 })
-    row[`heap under \`${call}()\``] = (await win(worker, count, call).finally(worker.kill)).heap
+    row[`heap under \`${call}()\``] = (await win(worker, count, call)).heap
+    await worker.kill()
   }
   return row
 }
