@@ -9,20 +9,20 @@ const { FEED_URL = 'ws://127.0.0.1:8090', HOST = '127.0.0.1', PORT = 0 } = proce
 const stopping = once(shutdownSignal(), 'abort') // Before any await, or it could miss the signal.
 let price
 
-async function consume({ isValid, lost }) {
+async function consume({ fail, isValid, lost }) {
   const socket = new WebSocket(FEED_URL, { handshakeTimeout: 5000 })
-  const silence = setTimeout(() => socket.terminate(), 60_000) // A dead connection may never close.
-  void lost.then(() => socket.terminate())
-  socket.addEventListener('message', ({ data }) => {
+  const silence = setTimeout(fail, 60_000, new Error('the feed is silent')) // A dead connection may never close.
+  socket.on('error', fail)
+  socket.on('close', () => fail(new Error('the feed hung up')))
+  socket.on('message', (data) => {
     silence.refresh()
-    if (isValid()) price = data
+    if (isValid()) price = String(data)
   })
-  try {
-    await once(socket, 'close')
-  } finally {
-    clearTimeout(silence)
-    price = undefined
-  }
+
+  await lost
+  clearTimeout(silence)
+  socket.terminate()
+  price = undefined
 }
 
 const app = Fastify()
@@ -40,7 +40,7 @@ app.get('/price', async (request, reply) => {
 
 const address = await app.listen({ host: HOST, port: Number(PORT) })
 const election = createElection({ name: 'feed', backend, candidate: { metadata: { address } } })
-await election.start({ onElected: consume, endless: true })
+await election.start({ onElected: consume })
 console.log(`${address}/price`)
 
 await stopping

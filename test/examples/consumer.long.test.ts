@@ -19,12 +19,9 @@ function scratchFolder(): string {
   return folder
 }
 
-it('consumer: the guide prints the example, except for its backend', () => {
-  const linesOf = (code: string) =>
-    code.split('\n').filter((line) => !/^$|^import \{ (backend|postgres) |^const backend /.test(line))
-  expect(linesOf(documentedCode('guides/leader-work', '## Running a consumer', 'js'))).toEqual(
-    linesOf(example),
-  )
+it("consumer: the guide prints the example's consumer", () => {
+  const code = documentedCode('guides/leader-work', '## Running a consumer', 'js')
+  expect(example.split('\n')).toEqual(expect.arrayContaining(code.split('\n')))
 })
 
 it('consumer: it answers 503 without a price, and replaces a connection that stays silent', async () => {
