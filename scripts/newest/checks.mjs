@@ -74,8 +74,8 @@ async function drizzleCandidate() {
 }
 const candidate = await drizzleCandidate()
 
-async function tutorial(drizzle) {
-  const path = await projectWith('pg', drizzle)
+async function tutorial() {
+  const path = await projectWith('pg')
   const blocks = snippetsOf(read(root, 'docs/start/getting-started.md')).map(({ lines }) => lines.join('\n'))
   writeFileSync(
     join(path, 'fenced-job.mjs'),
@@ -145,10 +145,7 @@ async function pgBoss() {
 
 console.log(`              Node.js ${process.versions.node}`)
 await checkInOrder([
-  ...['drizzle-orm', candidate].map((drizzle) => ({
-    name: `the tutorial's fenced job on Drizzle (${drizzle})`,
-    check: () => tutorial(drizzle),
-  })),
+  { name: "the tutorial's fenced job", check: tutorial },
   ...fencingSteps(),
   ...Object.entries(CLIENTS).map(([client, store]) => ({
     name: `a handover with ${client}`,

@@ -91,9 +91,9 @@ export interface Jobs {
    */
   readonly metrics: () => Promise<string>
   /**
-   * Removes a retired job from `mandate status`, the dashboard and the metrics. Its record and any pause stay. If it is
-   * scheduled again, it starts with its next tick. A replica that still has it loses no tick, and lists it again at its first run
-   * after an hour, which outlasts a rolling deploy.
+   * Removes a retired job from `mandate status`, the dashboard and the metrics. Any pause stays, and so does its record,
+   * unless a full embedded cluster needs the room. If it is scheduled again, it starts with its next tick. A replica
+   * that still has it loses no tick, and lists it again at its first run after an hour, which outlasts a rolling deploy.
    * @throws BACKEND_UNAVAILABLE, TIMEOUT, UNAUTHORIZED, FORBIDDEN, INVALID_OPTIONS, CLOSED
    */
   readonly forget: (job: string) => Promise<void>

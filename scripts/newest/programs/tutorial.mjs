@@ -1,6 +1,5 @@
 // `tutorial.mjs URL`: runs the tutorial's fenced job, and then its work once more with the token of the finished run.
 import assert from 'node:assert/strict'
-import { fenceOf, postgresGuard } from 'mandate/fencing'
 import { createJobs } from 'mandate/jobs'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
@@ -10,7 +9,11 @@ const admin = new pg.Pool({ connectionString: database })
 const overdue = async () => (await admin.query('SELECT FROM invoices WHERE overdue')).rowCount
 await admin.query("CREATE TABLE invoices AS SELECT false AS overdue, now() - interval '1 day' AS due")
 
-const jobs = createJobs({ name: 'jobs', backend: postgres({ database, prefix: 'ops.mandate' }) })
+const jobs = createJobs({
+  name: 'jobs',
+  timezone: 'UTC',
+  backend: postgres({ database, prefix: 'ops.mandate' }),
+})
 const ran = Promise.withResolvers()
 function cron(name, expression, work, options) {
   const observed = (run) => work(run).then(() => ran.resolve({ work, run }), ran.reject)
@@ -26,7 +29,6 @@ await jobs.close()
 assert.equal(await overdue(), 1)
 
 await admin.query('UPDATE invoices SET overdue = false')
-const isLost = (error) => postgresGuard().refusalOf(error, fenceOf(run))?.code === 'LEADERSHIP_LOST'
-await assert.rejects(work(run), isLost)
+await assert.rejects(work(run), { code: 'LEADERSHIP_LOST' })
 assert.equal(await overdue(), 0)
 process.exit()
