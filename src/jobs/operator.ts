@@ -77,8 +77,9 @@ export class JobOperator {
       await list.remove(job, signal)
       try {
         const record = await readStoredJob(backend, jobElection(name, job), signal)
-        if (record !== undefined)
-          await controls.update((all) => withTombstone(all, record, this.#nowMs), { signal })
+        if (record === undefined) return
+        await controls.update((all) => withTombstone(all, record, this.#nowMs), { signal })
+        await backend.memo.retire?.(jobElection(name, job), { signal })
       } catch (error) {
         // A role may omit the controls, or the record of a retired job.
         if (!isRefusal(error) && !controls.isDenied) throw error

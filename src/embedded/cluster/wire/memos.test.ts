@@ -77,10 +77,10 @@ it('a peer that cannot write does not answer, and its status says so until it ca
 
 /** A peer whose writes end when the test says so. */
 function peerWithSlowDisk() {
-  const [reports, answered, writes] = [[] as string[], [] as string[], [] as (() => void)[]]
+  const [answered, writes] = [[] as string[], [] as (() => void)[]]
   const file = { read: () => undefined, write: () => new Promise<void>((done) => writes.push(done)) }
   const memos = new Memos(file, {
-    report: ({ error }) => reports.push(String(error)),
+    report: () => undefined,
     enqueue: (task) => task(),
   })
   const give = (election: string): void =>
@@ -89,16 +89,8 @@ function peerWithSlowDisk() {
       { type: 'status', id: 1, election, memo: { newest } },
       status,
     )
-  return { give, reports, answered, writes }
+  return { give, answered, writes }
 }
-
-it('a peer warns before it forgets a schedule, and once when it does', () => {
-  const { give, reports } = peerWithSlowDisk()
-  for (let index = 0; index < 1000; index++) give(`tenant-${index}`)
-  expect(reports).toEqual([expect.stringContaining('900 have run')])
-  for (const name of ['more', 'still-more']) give(name)
-  expect(reports.slice(1)).toEqual([expect.stringContaining("with 'tenant-0'. Their ticks may run again")])
-})
 
 it('memos that arrive during a write share the next one, and are answered after it', async () => {
   const { give, answered, writes } = peerWithSlowDisk()

@@ -35,7 +35,8 @@ export function isReading(message: { readonly type: string }): boolean {
 export function newerOf(a: MemoVersion | undefined, b: MemoVersion | undefined): MemoVersion | undefined {
   if (a === undefined || b === undefined) return a ?? b
   if (a.token !== b.token) return a.token > b.token ? a : b
-  return a.number >= b.number ? a : b
+  if (a.number !== b.number) return a.number > b.number ? a : b
+  return b.isRetired === true && a.isRetired !== true ? b : a
 }
 
 interface MemosHost {
@@ -44,11 +45,15 @@ interface MemosHost {
   enqueue(task: () => void): void
 }
 
-/** Each write replaces the whole file. Beyond this number, the memo that was written longest ago is forgotten. */
-const MEMOS_MAX = 1000
-const MEMOS_NEAR_MAX = 900
+/**
+ * Each write replaces the whole file, so a peer admits this many job records. Lists and controls are counted apart from
+ * them, because `forget()` must be able to write those in a cluster that is full.
+ */
+export const MEMOS_MAX = 1000
 
-const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), MEMOS_MAX))
+const isJobRecord = (name: string): boolean => name.includes('.job.') && !name.endsWith('.jobs')
+
+const memos = jsonCodec('memos', list(object({ election, memo: memoVersion }), Infinity))
 
 /** @throws if the file is damaged */
 export function readMemos(file: StoredFile | undefined): ReturnType<typeof memos.decode> {
@@ -63,8 +68,6 @@ export class Memos {
   #isSaved = true
   /** Whether a write is waiting for the previous one. It will include all changes made until it starts. */
   #isQueued = false
-  #hasWarned = false
-  #hasForgotten = false
   /** Why the last write failed. */
   #problem: string | undefined
   #saving: Promise<void> = Promise.resolve()
@@ -77,7 +80,7 @@ export class Memos {
       for (const { election: name, memo } of readMemos(file)) this.#memos.set(name, memo)
     } catch (error) {
       const reason = messageOf(error)
-      const message = `the file 'memos' in the data directory cannot be read (${reason}), so this peer has forgotten which ticks of schedules ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
+      const message = `the file 'memos' in the data directory cannot be read (${reason}), so this peer has forgotten which ticks of jobs ran. Unless a majority of the peers knows them, a tick may run again. The next tick replaces the file`
       const details = { file: 'memos', offset: 0, reason }
       host.report({
         during: 'reading the memos of elections',
@@ -94,7 +97,7 @@ export class Memos {
     quorums?: MemoField['quorums'],
   ): void {
     if (memo === undefined || name === null) {
-      // Retry a failed write here, because no schedule may be left to trigger it.
+      // Retry a failed write here, because no job may be left to trigger it.
       if (this.#problem !== undefined) this.#save().catch(() => undefined)
       const listed = name === null ? this.#withNames(status) : status
       return link.send({ type: 'status', id, status: withOwnProblem(listed, this.#problem) })
@@ -102,9 +105,11 @@ export class Memos {
     const known = this.#memos.get(name)
     const newest = newerOf(known, memo.newest)
     if (newest !== undefined && newest !== known) {
+      // Only a first write is refused. Any other may be of a memo that a majority has, and is taken beyond the limit.
+      if (known === undefined && !this.#makeRoomFor(name) && memo.isFirst === true)
+        return link.send({ type: 'status', id, status, memo: { isFull: true } })
       this.#memos.delete(name)
       this.#memos.set(name, newest)
-      if (known === undefined) this.#keepLimit()
       this.#isSaved = false
     }
     // Persist the memo before answering, because the client acts on it.
@@ -134,30 +139,19 @@ export class Memos {
 
   /** Tools find single jobs through their list, so the answer does not grow with their number. */
   #withNames(status: PeerStatus): PeerStatus {
-    const names = [...this.#memos.keys()].filter((name) => name.endsWith('.jobs') || !name.includes('.job.'))
+    const names = [...this.#memos.keys()].filter((name) => !isJobRecord(name))
     return names.length === 0 ? status : { ...status, memos: names }
   }
 
-  #keepLimit(): void {
-    const { size } = this.#memos
-    const report = (effect: string): void => {
-      const message = `peers keep the records of ${MEMOS_MAX} jobs and schedules, and ${effect}: use a database for more`
-      const error = new MandateError('LIMIT_EXCEEDED', message, {
-        limit: 'schedules',
-        value: size,
-        max: MEMOS_MAX,
-      })
-      this.#host.report({ during: 'keeping the ticks of a schedule', error })
-    }
-    if (size < MEMOS_NEAR_MAX) return
-    if (!this.#hasWarned) report(`${size} have run`)
-    this.#hasWarned = true
-    const [oldest] = this.#memos.keys()
-    if (size <= MEMOS_MAX || oldest === undefined) return
-    this.#memos.delete(oldest)
-    if (!this.#hasForgotten)
-      report(`forget the oldest, beginning with '${oldest}'. Their ticks may run again`)
-    this.#hasForgotten = true
+  /** Drops the oldest retired memos until another one fits. Returns false if too few are retired. */
+  #makeRoomFor(name: string): boolean {
+    const alike = [...this.#memos].filter(([other]) => isJobRecord(other) === isJobRecord(name))
+    const excess = alike.length + 1 - MEMOS_MAX
+    if (excess <= 0) return true
+    const retired = alike.filter(([, memo]) => memo.isRetired === true)
+    if (retired.length < excess) return false
+    for (const [other] of retired.slice(0, excess)) this.#memos.delete(other)
+    return true
   }
 
   #save(): Promise<void> {
@@ -172,7 +166,7 @@ export class Memos {
         this.#problem = undefined
       } catch (error) {
         this.#isSaved = false
-        const problem = `it cannot write the file 'memos', which schedules need: ${messageOf(error)}`
+        const problem = `it cannot write the file 'memos', which jobs need: ${messageOf(error)}`
         if (problem !== this.#problem) this.#host.report({ during: 'writing the memos of elections', error })
         this.#problem = problem
         throw error

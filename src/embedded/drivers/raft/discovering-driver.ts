@@ -60,6 +60,7 @@ export class DiscoveringDriver implements BackendDriver {
   readonly memo: Memo = {
     read: async (election, o) => (await this.#drivers.next(o)).memo.read(election, o),
     write: async (election, change, o) => (await this.#drivers.next(o)).memo.write(election, change, o),
+    retire: async (election, o) => (await this.#drivers.next(o)).memo.retire(election, o),
   }
   readonly #options: DiscoveringOptions
   readonly #env: BackendEnv
