@@ -29,6 +29,14 @@ describe('run --health', { concurrent: true }, () => {
     expect(await mandate.ended).toBe(143)
   })
 
+  test('`status --check` fails while the only candidate is unhealthy', async ({ stage }) => {
+    const env = { MANDATE_BACKEND: `local://${join(stage.folder, 'store')}` }
+    stage.start(['run', 'job', '--health', 'exit 3', ...quick, '--', node, job], env)
+    await expect
+      .poll(() => stage.finish(['status', 'job', '--check'], env), { timeout: 60_000 })
+      .toMatchObject({ code: 1, stdout: expect.stringContaining('the health command exited with 3') })
+  })
+
   test('logs each new cause and the recovery, and exports its health', async ({ stage }) => {
     const code = join(stage.folder, 'code')
     const exitWith = (value: number): void => {

@@ -4,6 +4,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
 import { newFailures } from '../../../runtime/session/failures.ts'
+import type { FailureReporter } from '../../../election/failure-reporter.ts'
 import type { HealthWatch } from '../../../election/health.ts'
 import { linkSignals } from '../../../waiting/abort.ts'
 import { isTransient } from '../../../waiting/back-off.ts'
@@ -27,6 +28,8 @@ export interface Candidacy {
   readonly quorum: QuorumWatch
   /** Null if there is no health check. */
   readonly health: HealthWatch | null
+  /** Tells other processes while this candidate is unhealthy. */
+  readonly failures: Pick<FailureReporter, 'untilHealthy'>
   /** Undefined means no limit. */
   readonly waitMs: number | undefined
   /** Whether to wait for a store that is not reachable yet, for example after the machine has booted. */
@@ -87,7 +90,7 @@ async function whileHealthy(candidacy: Candidacy, stop: AbortSignal): Promise<He
   const { health } = candidacy
   if (health === null) return whenReachable(candidacy, stop)
   for (;;) {
-    await health.untilHealthy(stop)
+    await candidacy.failures.untilHealthy(health, stop)
     const unhealthy = new AbortController()
     const unwatch = health.onceUnhealthy(() => unhealthy.abort())
     const either = linkSignals([stop, unhealthy.signal])
