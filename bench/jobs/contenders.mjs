@@ -2,6 +2,7 @@
 import { fileURLToPath } from 'node:url'
 import { condaServer } from '../../scripts/servers/conda.mjs'
 import { requireAlternative } from '../harness/alternatives.mjs'
+import { until } from '../harness/processes.mjs'
 
 const QUEUE = 'jobs'
 
@@ -83,8 +84,9 @@ function mandate(store, second) {
     store,
     second,
     async work({ url, jobs, expression, started, options }) {
-      const { cron } = await open(url, options)
-      for (const job of jobs) cron(job, expression, () => started(job))
+      const replica = await open(url, options)
+      await until(() => replica.state.type === 'ready', 'a replica to connect')
+      for (const job of jobs) replica.cron(job, expression, () => started(job))
     },
     connect: async (url) => (await open(url)).trigger,
   }
