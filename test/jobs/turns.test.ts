@@ -111,23 +111,32 @@ test('replicas on a database share the jobs that are due together', async () => 
   expect(new Set(world.runs.map(({ replica }) => replica)).size).toBe(10)
 })
 
-test('a crash is reported within about a lease although the first standbys have died too', async () => {
-  const { world, replicas } = await fleet({ workOf: taking(HOUR_MS) })
+/** Lets the tick begin, and resolves two seconds later with the replicas that are neither running it nor standing by. */
+async function bystanders(world: World, replicas: readonly Replica[]): Promise<Replica[]> {
   const reads = replicas.map(({ backend }) => vi.spyOn(backend.memo!, 'read'))
   await world.pass(2500)
-  const standbys = replicas.filter((_, index) =>
-    reads[index]!.mock.calls.some(([name]) => name === 'jobs.job.job-0'),
-  )
-  expect(standbys.filter((replica) => replica !== world.runner)).toHaveLength(2)
-  for (const replica of [world.runner, ...standbys]) replica.kill()
+  const hasRead = (index: number): boolean =>
+    reads[index]!.mock.calls.some(([name]) => name === 'jobs.job.job-0')
+  return replicas.filter((replica, index) => replica !== world.runner && !hasRead(index))
+}
+
+test('a crash is reported within about a lease although both standbys have died too', async () => {
+  const { world, replicas } = await fleet({ workOf: taking(HOUR_MS) })
+  const survivors = await bystanders(world, replicas)
+  expect(survivors).toHaveLength(7)
+  for (const replica of replicas) if (!survivors.includes(replica)) replica.kill()
   await world.pass(world.leaseMs + 1000)
   expect(world.reported('JOB_INTERRUPTED')).toHaveLength(1)
 })
 
 test('a replica with a late turn does not wait for a lease to take a retry', async () => {
-  const { world, replicas } = await fleet({ workOf: failing(), options: { retries: 1 } })
+  const failsLate: WorkOf = (replica) => async (run) => {
+    await replica.work(2200)(run)
+    throw new Error('SMTP error')
+  }
+  const { world, replicas } = await fleet({ workOf: failsLate, options: { retries: 1 } })
+  const [survivor] = await bystanders(world, replicas)
   await world.pass(1000)
-  const survivor = replicas.findLast((replica) => replica !== world.runner)
   for (const replica of replicas) if (replica !== survivor) replica.kill()
   await world.pass(5000)
   expect(lastRun(world)).toMatchObject({ replica: survivor!.id, attempt: 2 })
