@@ -9,8 +9,8 @@ export const style = `
 header { flex-wrap: wrap; gap: 0 10px; justify-content: flex-start; align-items: baseline; height: auto; padding: 20px 2px 0; }
 header b { font-size: 1.1rem; letter-spacing: -0.01em; }
 header p { flex: 1 1 16em; min-width: 0; overflow-wrap: break-word; }
-.store { margin-left: 6px; color: var(--text); }
-#sign-out, .command button { min-height: 28px; margin-left: 6px; padding: 0 10px; font-size: 0.82rem; border-radius: 6px; }
+.store { display: inline-block; max-width: 100%; color: var(--text); }
+#sign-out, .command button { min-height: 24px; margin-left: 6px; padding: 0 10px; font-size: 0.82rem; border-radius: 6px; }
 header p, .probes { color: var(--dim); font-size: 0.87rem; }
 .probes { display: flex; flex-wrap: wrap; gap: 0 16px; margin: 0 0 0 auto; padding: 0; list-style: none; }
 .probes .bad { color: var(--bad); }
@@ -88,7 +88,7 @@ input { min-height: 40px; padding: 0 10px; color: inherit; font: inherit; backgr
   .verdict ul { padding-inline: 16px; }
   .verdict summary { margin-inline: 16px; }
   .command { display: flex; margin: 6px 0 0; }
-  .probes { margin-left: 0; }
+  header p { flex-basis: 100%; order: 1; }
   table, tbody { display: block; }
   thead, td:empty { display: none; }
   tr { display: grid; grid-template-columns: repeat(3, minmax(0, 1fr)); gap: 6px 8px; padding: 12px 0; border-top: 1px solid var(--hairline); }
