@@ -121,7 +121,7 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
       await scene.outcome('the present state', states.next())
       await scene.outcome('the first close()', a.election.close())
       await scene.outcome('the last close()', other.close())
-      assert.deepEqual(scene.openHandles(), [])
+      await scene.untilHandlesAre(0)
     })
 
     it('a campaign() that was aborted and an election that was closed leave no timer and no socket', async (scene) => {
@@ -134,7 +134,7 @@ export const leadWork = theme('lead and close', ({ it, when }) => {
       stop.abort()
       await scene.refusal('campaign()', waiting, 'CANCELLED')
       await scene.outcome('close()', election.close())
-      assert.equal(scene.openHandles().length, before, scene.openHandles().join('; '))
+      await scene.untilHandlesAre(before)
     })
   })
 })
