@@ -47,6 +47,15 @@ describe('start()', () => {
     expect(events).toEqual(['a elected', 'a expired', 'b elected', 'b resigned', 'a elected'])
   })
 
+  it('shows a leader and its standby the metadata that it has proclaimed', async () => {
+    const { clock, replica } = stage()
+    const [a, b] = [replica('a').election, replica('b').election]
+    for (const election of [a, b]) await settle(clock, election.start())
+    await settle(clock, a.leadership!.proclaim({ url: 'new' }))
+    await clock.advanceAsync(100)
+    expect([a.leader?.metadata, b.leader?.metadata]).toEqual([{ url: 'new' }, { url: 'new' }])
+  })
+
   it('releases only after onLost has finished', async () => {
     const { clock, replica } = stage()
     const [a, b] = [replica('a').election, replica('b').election]

@@ -2,45 +2,79 @@ import type { Guarantee } from '../contract/backend.ts'
 import { deferred } from '../waiting/deferred.ts'
 import { answerWithin } from '../waiting/within.ts'
 import type { LeaderOf } from './leader.ts'
+import type { LeadershipBase } from './leadership-base.ts'
 import { statesOf, type StateSource } from './observe.ts'
 
 /** How long `start()` waits for the store to accept or refuse the candidate. */
 const START_MAX_MS = 5000
 
-/** Runs `lead()` in the background for `start()`, which returns early and keeps track of the current leader. */
+/**
+ * Runs `lead()` in the background for `start()`, which returns early and keeps track of the current leader. It observes
+ * the election only while this candidate does not lead, which saves a leader its reads and a third of its memory.
+ */
 export class BackgroundCampaign {
-  /** The last leader that was observed. */
+  /** The last leader that was observed. Undefined while this candidate leads. */
   leader: LeaderOf<Guarantee> | undefined
   readonly #source: StateSource
   readonly #accepted = deferred<void>()
-  readonly #over = new AbortController()
+  #isRunning = false
+  #isLeading = false
+  #observing: AbortController | undefined
 
   constructor(source: StateSource) {
     this.#source = source
   }
 
-  accepted(): void {
+  /** The store has queued the candidate, or has elected it and given it `leadership`. */
+  accepted(leadership: LeadershipBase | undefined): void {
     this.#accepted.resolve()
+    if (leadership === undefined) return
+    this.#setLeading(true)
+    void leadership.lost.then(() => this.#setLeading(false))
   }
 
   /** Rejects if `leading` fails during startup. A later failure has no caller to go to, so it is reported instead. */
   async begin(leading: Promise<unknown>): Promise<void> {
     const { name, env } = this.#source.settings
-    const running = leading.finally(() => this.#over.abort())
-    await answerWithin(Promise.race([this.#accepted.promise, running]), undefined, {
+    await answerWithin(Promise.race([this.#accepted.promise, leading]), undefined, {
       clock: env.clock,
       ms: START_MAX_MS,
     })
-    running.catch((error: unknown) => env.report({ during: `campaign for '${name}'`, error, stopped: true }))
-    this.#followLeader().catch((error: unknown) =>
+    this.#setRunning(true)
+    leading.then(
+      () => this.#setRunning(false),
+      (error: unknown) => {
+        this.#setRunning(false)
+        env.report({ during: `campaign for '${name}'`, error, stopped: true })
+      },
+    )
+  }
+
+  #setRunning(isRunning: boolean): void {
+    this.#isRunning = isRunning
+    this.#observeIfStandby()
+  }
+
+  #setLeading(isLeading: boolean): void {
+    this.#isLeading = isLeading
+    this.#observeIfStandby()
+  }
+
+  #observeIfStandby(): void {
+    this.#observing?.abort()
+    this.#observing = this.leader = undefined
+    if (!this.#isRunning || this.#isLeading) return
+    const { name, env } = this.#source.settings
+    this.#observing = new AbortController()
+    this.#followLeader(this.#observing.signal).catch((error: unknown) =>
       env.report({ during: `observing election '${name}'`, error }),
     )
   }
 
-  async #followLeader(): Promise<void> {
-    for await (const state of statesOf(this.#source, this.#over.signal)) {
-      if (state.type !== 'unknown') this.leader = state.type === 'led' ? state.leader : undefined
+  async #followLeader(signal: AbortSignal): Promise<void> {
+    for await (const state of statesOf(this.#source, signal)) {
+      if (signal.aborted || state.type === 'unknown') continue
+      this.leader = state.type === 'led' ? state.leader : undefined
     }
-    this.leader = undefined
   }
 }
