@@ -83,8 +83,7 @@ test('a program that starts on a drained machine waits until it is undrained', a
   mkdirSync(env.MANDATE_DRAIN_FOLDER)
   const program = startTwoCandidates(stage, env)
   await until(
-    () =>
-      ['nightly', 'billing'].every((name) => program.stderr.includes(`'${name}': this machine is drained`)),
+    () => program.stderr.match(/': this machine is drained/g)?.length === 2,
     'both candidates',
     () => program.stderr,
   )

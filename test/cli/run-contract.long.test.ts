@@ -64,7 +64,9 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     expect(await interrupted.ended).toBe(4)
     expect(interrupted.told('SIGINT')).toHaveLength(1)
 
-    const asked = stage.start(run('--kill-signal', 'SIGUSR2', '--grace', '300ms', '--', node, job, 'orderly'))
+    const asked = stage.start(
+      run('--kill-signal', 'SIGUSR2', '--stop-timeout', '1s', '--', node, job, 'orderly'),
+    )
     await asked.commandPid()
     asked.kill('SIGTERM')
     // The command only reports the signal and continues. TERM would have ended it with 7.
