@@ -1,5 +1,6 @@
 import type { StoreFacts } from '../../contract/store-facts.ts'
 import { pgOptions } from '../database/client-tls.ts'
+import { SQL_PREFIX } from '../database/define-database.ts'
 import { loadPg } from './load-client.ts'
 import { schemaFor } from './schema.ts'
 
@@ -19,9 +20,12 @@ export async function postgresFacts(url: string, prefix = 'mandate'): Promise<St
   try {
     const [row] = (await client.query(FACTS)).rows as [FactsRow]
     const { version, ms, login, open, limit } = row
-    const sets = (await client.query<{ schema: string }>(schemaFor(prefix).sets)).rows.map(
-      ({ schema }) => schema,
-    )
+    // The prefix becomes part of the query, and `doctor` asks for the facts even if the backend refuses it.
+    const [isPrefix] = SQL_PREFIX
+    const found = isPrefix(prefix)
+      ? (await client.query<{ schema: string }>(schemaFor(prefix).sets)).rows
+      : []
+    const sets = found.map(({ schema }) => schema)
     const problems = sets.length > 1 ? [severalSets(sets, prefix)] : []
     return { version, wallMs: Number(ms), connections: { login, open, limit }, problems }
   } finally {

@@ -113,4 +113,9 @@ describe('tables that only the search_path separates', () => {
     ])
     expect((await postgresFacts(urlOf('worker'), 'worker.old')).problems).toEqual([])
   })
+
+  it('are not looked for by doctor under an invalid prefix, which would run as SQL', async () => {
+    await postgresFacts(urlOf('worker'), "x'; CREATE TABLE injected (); --")
+    expect((await server.run("SELECT FROM pg_tables WHERE tablename = 'injected'")).rowCount).toBe(0)
+  })
 })
