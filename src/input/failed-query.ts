@@ -6,7 +6,7 @@ import { hidden } from './secrets.ts'
 
 const PARAMS = '\nparams: '
 /** A value may hold line breaks, so the list ends only with the text or at a stack frame. */
-const listedValues = /(\nparams: )(?!\*\*\*(?!,))(?:(?!\n {4}at ).)+/gs
+const listedValues = /(\nparams: )(?!\*\*\*(?!,)|\n {4}at ).+?(?=\n {4}at |$)/gs
 const quoted = /(['"])(.{1,1000}?)\1/g
 
 /** Keeps the statement and the reason. `errors` are those that the text was made of. */

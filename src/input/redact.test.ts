@@ -39,6 +39,10 @@ test('values that an earlier release stored are hidden when they are read', () =
   expect(hideMetadataSecrets(printable(stored))).toBe(printable(`${SHOWN}; caused by: no space`))
 })
 
+test('the values of a bulk insert are hidden, even if they are many megabytes long', () => {
+  expect(redact(failedInsert(['x'.repeat(20_000_000)]).message)).toBe(SHOWN)
+})
+
 test('other errors may have a line that begins with params', () => {
   expect(redact('bad request\nparams: limit is missing')).toBe('bad request\nparams: limit is missing')
 })
