@@ -93,7 +93,6 @@ it('leaves out only the declared cases', () => {
     'lead and close',
     'try once',
     'observe and current',
-    'schedule',
     'jobs',
   ])
 })
