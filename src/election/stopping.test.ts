@@ -68,24 +68,40 @@ describe('a planned stop', () => {
     expect(String(a.failures[1]?.error)).toContain('did not stop within 1000 ms')
   })
 
-  it.each<[string, (scene: Pair) => Promise<unknown>]>([
-    ['close()', ({ election }) => election.close()],
-    ['backend.close()', ({ a }) => a.backend.close()],
-    ['transfer()', ({ leadership }) => leadership.transfer('b')],
-  ])('by %s inside the work returns early, while the release still waits', async (_, stop) => {
+  it.each<[string, number, (scene: Pair) => Promise<unknown>]>([
+    ['close()', LEASE_MS / 2, ({ election }) => election.close()],
+    ['backend.close()', LEASE_MS / 2, ({ a }) => a.backend.close()],
+    ['transfer()', 0, ({ leadership }) => leadership.transfer('b')],
+  ])('by %s inside the work returns after %i ms, while the release still waits', async (_, ms, stop) => {
     let begin!: (scene: Pair) => void
     const begun = new Promise<Pair>((resolve) => (begin = resolve))
     const scene = await pair(async () => {
       const inner = await begun
       await stop(inner)
-      await pause(inner.cluster.clock, 500)
+      await pause(inner.cluster.clock, 300)
     })
     scene.addStandby()
     await scene.cluster.advance(100)
     begin(scene)
-    await scene.cluster.advance(499)
+    await scene.cluster.advance(ms + 299)
     expect(scene.standby.isLeader).toBe(false)
     await scene.cluster.until(() => scene.standby.isLeader, 100)
+    expect(scene.a.failures).toEqual([])
+  })
+
+  it('by a task that the work has started, but does not await, waits for the work', async () => {
+    const cluster = testCluster({ leaseMs: LEASE_MS })
+    const election = cluster.process('a').election('billing')
+    const events: string[] = []
+    const shutDown = async (): Promise<void> => {
+      await pause(cluster.clock, 100)
+      await election.close()
+      events.push('exit')
+    }
+    const flush = (): Promise<unknown> => pause(cluster.clock, 400).then(() => events.push('flushed'))
+    await cluster.run(election.start({ onElected: () => void shutDown(), onLost: flush }))
+    await cluster.advance(LEASE_MS)
+    expect(events).toEqual(['flushed', 'exit'])
   })
 
   it('by the signal of start() closes the election', async () => {

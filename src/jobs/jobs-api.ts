@@ -99,8 +99,8 @@ export interface Jobs {
   readonly forget: (job: string) => Promise<void>
   /**
    * Starts nothing new, and keeps renewing until this replica's runs have ended or `drainMs` has elapsed. Other jobs
-   * continue on other replicas meanwhile. A call from inside a run resolves early, because the run would wait for
-   * itself. Closing the backend has the same effect. Idempotent. Never rejects.
+   * continue on other replicas meanwhile. A call from inside a run waits only half a lease for that run, which
+   * may be waiting for the call. Closing the backend has the same effect. Idempotent. Never rejects.
    */
   readonly close: () => Promise<void>
   /** The same as `close()`. */
