@@ -11,6 +11,7 @@ import type { Controls } from './controls.ts'
 import { standingFailure, withDismissal } from './dismissal.ts'
 import { jobHealth } from './job-health.ts'
 import { recordOf } from './record.ts'
+import { stoppedBecause } from './stop-reasons.ts'
 import { emptyRecord, withEnd, withMissed, withStart } from './stored-job.ts'
 import type { JobOutcome, RunKind, StoredJob } from './stored-job.ts'
 
@@ -46,6 +47,19 @@ it.each([
 ])('a dismissal does not cover the failure of %s', (_, record) => {
   expect(causeOf(record, dismissed(failed))).not.toBeNull()
 })
+
+it.each(['closed', 'drained'] as const)(
+  'a run whose replica was %s is a problem until it resumes',
+  (reason) => {
+    const stopped = (record: StoredJob): StoredJob =>
+      withEnd(started(record, 2), { outcome: 'interrupted', endedAt: 2, error: stoppedBecause(reason) })
+    const record = stopped(emptyRecord('mail'))
+    expect(causeOf(record, NO_CONTROLS)).toBe('interrupted')
+    expect(causeOf(started(record, 2), NO_CONTROLS)).toBeNull()
+    expect(causeOf(started(record, 3), NO_CONTROLS)).toBe('interrupted')
+    expect(causeOf(started(stopped(failed), 2), NO_CONTROLS)).toBe('failed')
+  },
+)
 
 it('a dismissal outlasts a cancellation and a year, and replaces the one before', () => {
   const controls = withCancellation(dismissed(failed, dismissed(withMissed(failed, [2]))), 'mail', 1, 6)

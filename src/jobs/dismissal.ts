@@ -1,5 +1,6 @@
 /** Which failure of a job stands, and whether an operator has dismissed it. Only readers care: no run depends on it. */
 import type { Controls, Dismissal, JobControls } from './controls.ts'
+import { wasHandedOver } from './stop-reasons.ts'
 import type { StoredRun } from './stored-job.ts'
 
 type AttemptName = Pick<Dismissal, 'tick' | 'triggered' | 'attempt'>
@@ -14,7 +15,11 @@ export function standingFailure(record: Runs): FailedRun | undefined {
   // While a job runs, only runs that began count. One that often outlasts its period misses ticks by design, and a
   // command that could not start on one host has now started on another.
   const hadBegun = ({ outcome, attempt }: Run): boolean => outcome !== 'missed' && attempt > 0
-  const run = record.outcome === 'running' ? record.history.find(hadBegun) : record
+  // A job that resumes after a deploy may run for hours, and has not failed.
+  const isResumed = (run: Run): boolean =>
+    run.tick === record.tick && run.triggered === record.triggered && wasHandedOver(run)
+  const run =
+    record.outcome === 'running' ? record.history.find((row) => hadBegun(row) && !isResumed(row)) : record
   return run !== undefined && hasFailed(run) ? run : undefined
 }
 

@@ -7,6 +7,7 @@ import { publish, type ChannelMessages } from '../observability/channels.ts'
 import type { JobRun, WorkFailure } from './attempt.ts'
 import type { MissReason, Report } from './facts.ts'
 import { jobCommand } from './names.ts'
+import { wasHandedOver } from './stop-reasons.ts'
 import { durationOf, isPresumedInterrupted, openKind, runIn } from './stored-job.ts'
 import type { JobOutcome, RunKind, StoredJob, StoredRun } from './stored-job.ts'
 
@@ -69,6 +70,10 @@ export class JobReports {
         retryAt === undefined ? '' : `, and will be retried in ${formatDuration(retryAt - endedAt!)}`
       return this.#log(`job '${job}' ${outcome} after ${formatDuration(durationMs ?? 0)} (${during})${retry}`)
     }
+    if (willRepeat && wasHandedOver(run))
+      return this.#log(
+        `job '${job}' stopped in attempt ${attempt} (${during}), and can resume on another replica`,
+      )
     const why = error === null ? '' : ` (${error})`
     const unless = isPresumedInterrupted(run)
       ? ', unless that replica is alive and records another outcome'
