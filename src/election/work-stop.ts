@@ -113,7 +113,11 @@ export class WorkStop {
 }
 
 function notStoppedWithin(afterMs: number): MandateError<'TIMEOUT'> {
-  return new MandateError('TIMEOUT', `it did not stop within ${afterMs} ms after its signal aborted`, {
-    afterMs,
-  })
+  return new MandateError(
+    'TIMEOUT',
+    `it did not stop within ${afterMs} ms after its signal aborted, and may still be running`,
+    {
+      afterMs,
+    },
+  )
 }
