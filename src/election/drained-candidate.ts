@@ -11,7 +11,7 @@ export class DrainedCandidate {
   /** The watch is kept between campaigns, because starting one costs more than a campaign. */
   #unwatch: (() => void) | undefined
   #entry: Entry | undefined
-  #undrained = (): void => undefined
+  #undrained: (() => void) | undefined
 
   constructor(drain: Drain, settings: ElectionSettings) {
     this.#drain = drain
@@ -42,7 +42,7 @@ export class DrainedCandidate {
   /** `mandate drain` waits until this leadership is released, and its work has ended. */
   leads(leadership: HeldLeadershipBase): void {
     const released = this.#drain.lead(leadership.electionName)
-    void leadership.lost.then(() => Promise.all([leadership.release(), leadership.working])).then(released)
+    void leadership.lost.then(() => Promise.all([leadership.release(), leadership.working]).then(released))
   }
 
   close(): void {
@@ -53,7 +53,7 @@ export class DrainedCandidate {
   #check(): void {
     this.#reportProblem()
     if (this.#drain.isDrained) this.#entry?.giveWay()
-    else this.#undrained()
+    else this.#undrained?.()
   }
 
   #reportProblem(): void {

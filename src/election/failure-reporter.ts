@@ -23,6 +23,10 @@ interface Streak {
   metadata: Metadata
 }
 
+export function failureReporterOf(reporter: Reporter): WorkListener {
+  return new FailureReporter(reporter)
+}
+
 /** It sends no request until the work or the health check has failed, and the work never waits for it. */
 export class FailureReporter implements WorkListener {
   readonly #reporter: Reporter

@@ -40,6 +40,8 @@ function after<V>(cleanUp: () => void, settle: (value: V) => void): (value: V) =
   }
 }
 
+function nothing(): void {}
+
 /** A signal that aborts with any of `signals`, until `unlink()`. `AbortSignal.any` would leak listeners on long-lived signals. */
 export function linkSignals(signals: readonly (AbortSignal | undefined)[]): {
   readonly signal: AbortSignal
@@ -47,7 +49,7 @@ export function linkSignals(signals: readonly (AbortSignal | undefined)[]): {
 } {
   const given = signals.filter((signal) => signal !== undefined)
   const [only] = given
-  if (only !== undefined && given.length === 1) return { signal: only, unlink: () => undefined }
+  if (only !== undefined && given.length === 1) return { signal: only, unlink: nothing }
   const controller = new AbortController()
   const stops = given.map((signal) => onAbort(signal, () => controller.abort(signal.reason)))
   return {
