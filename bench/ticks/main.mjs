@@ -29,7 +29,11 @@ async function startFleet(server, execPath, { name, replicas }, slot) {
   const { default: pg } = await import('pg')
   const client = new pg.Client(server.url)
   await client.connect()
-  await client.query(`CREATE DATABASE fleet_${slot}`).finally(() => client.end())
+  try {
+    await client.query(`CREATE DATABASE fleet_${slot}`)
+  } finally {
+    await client.end()
+  }
   const proxy = await startCountingProxy(
     { ...server, url: server.url.replace(/postgres$/, `fleet_${slot}`) },
     JOB,

@@ -47,12 +47,15 @@ export async function stuckNamed(
   deadLeaders: DeadLeaders,
 ): Promise<readonly ElectionFailure[]> {
   const election = createElection({ name, backend, logger: false })
-  const state = await election
-    .current({ signal: timeLimit(requestTimeoutOf(backend)) })
-    .catch(ignoreRefusal)
-    .finally(() => election.close())
-  const stuck = state?.type === 'led' ? stuckIn({ name, leader: state.leader }) : []
-  return stuck.length === 0 || (await deadLeaders.isDead(name)) ? [] : stuck
+  try {
+    const state = await election
+      .current({ signal: timeLimit(requestTimeoutOf(backend)) })
+      .catch(ignoreRefusal)
+    const stuck = state?.type === 'led' ? stuckIn({ name, leader: state.leader }) : []
+    return stuck.length === 0 || (await deadLeaders.isDead(name)) ? [] : stuck
+  } finally {
+    await election.close()
+  }
 }
 
 export function stuckIn({ name, state, leader }: ListedElection): readonly ElectionFailure[] {
