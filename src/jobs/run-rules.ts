@@ -52,6 +52,12 @@ export function mayRepeat(run: StoredRun): boolean {
   return run.outcome === 'interrupted' && interruptions < INTERRUPTIONS_MAX
 }
 
+/** Whether `run`, which this replica has just ended, will be repeated unless something else happens first. */
+export function isRepeatDue(facts: Facts, id: RunId, run: StoredRun): boolean {
+  const isWanted = !isStopped(facts.controls, id.kind, id.tick) && facts.nowMs < retriesEndAt(facts, id)
+  return facts.settings.repeats && mayRepeat(run) && isWanted
+}
+
 /** The deadline applies only to the first attempt, because a run may fail or be interrupted long after it. */
 export function isLate(facts: Facts, { tick, deadline }: Pick<AskedTick, 'tick' | 'deadline'>): boolean {
   if (facts.timetable?.isOpening(tick, facts.record) === true) return false
