@@ -45,7 +45,7 @@ describe('a leading peer closes the connection on', () => {
       encodeFrame('client-hello', Buffer.alloc(5000)),
       encodeFrame('message', Buffer.from('{"type":"status","id":1,"election":null}')),
       Buffer.concat([
-        encodeFrame('client-hello', Buffer.from('{"protocol":2,"cluster":null}')),
+        encodeFrame('client-hello', Buffer.from('{"protocol":2,"cluster":null,"role":"observer"}')),
         Buffer.alloc(64, 0xee),
       ]),
       // The frame is incomplete, so only the time-out for the rest ends the connection.
