@@ -21,7 +21,7 @@ describe.runIf(mayDrop)('capabilities (needs root)', { concurrent: true }, () =>
     ['the command', `exec ${job}`],
     ['a child of the command', `${job}; true`],
   ])('without KILL reports that it cannot kill %s', async ([, script = ''], { stage }) => {
-    const args = ['run', 'job', '--backend', 'memory://', '--lease', '60s', '--grace', '100ms']
+    const args = ['run', 'job', '--backend', 'memory://', '--lease', '60s', '--stop-timeout', '100ms']
     const mandate = stage.start([...args, '--', 'sh', '-c', script], {}, onlyWith('+setuid,+setgid'))
     await until(() => mandate.stdout !== '', 'the command')
     const pid = stage.track(Number(mandate.stdout))
