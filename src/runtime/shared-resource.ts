@@ -6,7 +6,7 @@ import { cancelled, settledOrAborted } from '../waiting/abort.ts'
 /** One user's share of a resource. */
 export interface Reference<T> {
   readonly value: T
-  /** Gives up the share. If it was the last one, resolves after the resource is closed, unless that lingers. Idempotent. */
+  /** Gives up the share. The last one waits for the resource to close, unless the resource lingers. Idempotent. */
   release(o?: Cancellable): Promise<void>
 }
 

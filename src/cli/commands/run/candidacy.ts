@@ -28,7 +28,7 @@ export interface Candidacy {
   readonly quorum: QuorumWatch
   /** Null if there is no health check. */
   readonly health: HealthWatch | null
-  /** Tells other processes while this candidate is unhealthy. */
+  /** Reports to other processes that this candidate is unhealthy, for as long as it is. */
   readonly failures: Pick<FailureReporter, 'untilHealthy'>
   /** Undefined means no limit. */
   readonly waitMs: number | undefined
