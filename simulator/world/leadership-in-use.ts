@@ -1,6 +1,6 @@
 /** One leadership: its application checks it, writes, and may give it up. All of that is reported to the history. */
 import { MandateError } from '../../src/errors.ts'
-import { HeldLeadership, type Leadership } from '../../src/election/leadership.ts'
+import { HeldLeadership, type Leadership } from '../../src/election/leadership/leadership.ts'
 import type { Reported } from '../history/judge.ts'
 import type { PlaceOptions, PlaceWorld } from './place-world.ts'
 

@@ -3,8 +3,8 @@
  * events.
  */
 import { createElection, type Election } from '../../src/election/election.ts'
-import type { Leadership } from '../../src/election/leadership.ts'
-import type { ElectionState } from '../../src/election/observe.ts'
+import type { Leadership } from '../../src/election/leadership/leadership.ts'
+import type { ElectionState } from '../../src/election/observe/observe.ts'
 import type { ObservedState } from '../../src/embedded/cluster/wire/messages.ts'
 import type { Timer } from '../../src/seams/clock.ts'
 import type { Reported } from '../history/judge.ts'

@@ -1,10 +1,10 @@
 /** Detects a program that campaigns for the election which its own `mandate run` holds, and so would wait forever. */
 import type { Guarantee, Session } from '../contract/backend.ts'
 import { optionalVariable } from '../input/optional-variable.ts'
-import type { LeaderOf } from './leader.ts'
-import { currentState } from './observe.ts'
+import type { LeaderOf } from './observe/leader.ts'
+import { currentState } from './observe/observe.ts'
 import type { ElectionSettings } from './options.ts'
-import { RetryRule } from './retry-rule.ts'
+import { RetryRule } from './campaign/retry-rule.ts'
 
 const ADVICE =
   'it is held by the `mandate run` that started this process, so this candidate waits forever. ' +

@@ -1,5 +1,5 @@
 import type { OngoingFailure } from '../contract/backend.ts'
-import { withError } from '../input/redact.ts'
+import { withError } from '../redaction/redact.ts'
 
 /**
  * Whether this replica can run its jobs. It is `connecting` until the store has answered, and `failing` while the store

@@ -1,5 +1,5 @@
 /** The work of the one replica that leads the plan election: it watches the seats and publishes who should lead what. */
-import type { Leadership } from '../election/leadership.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { deferred } from '../waiting/deferred.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'

@@ -1,5 +1,5 @@
 import type { Metadata } from '../contract/backend.ts'
-import type { Leadership } from '../election/leadership.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { electionOf } from './context.ts'
 import type { ReplicaContext } from './context.ts'

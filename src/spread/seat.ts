@@ -1,6 +1,6 @@
 /** A replica shows that it is alive by leading one of the numbered seat elections. */
 import type { Election } from '../election/election.ts'
-import type { Leadership } from '../election/leadership.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { linkSignals, onAbort } from '../waiting/abort.ts'
 import { electionOf } from './context.ts'
 import type { ReplicaContext } from './context.ts'

@@ -1,6 +1,6 @@
 /** A replica reports on its seat how its keys are doing, and steps aside if the fault must be its own. */
-import { STABLE_AFTER_MS } from '../election/work-retries.ts'
-import type { Leadership } from '../election/leadership.ts'
+import { STABLE_AFTER_MS } from '../election/work/work-retries.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { roughDuration } from '../input/duration.ts'
 import { exponentialMs } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'

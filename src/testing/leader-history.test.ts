@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { LossReason } from '../contract/backend.ts'
-import type { Leadership } from '../election/leadership.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { leaderHistory } from './leader-history.ts'
 
 /** A leadership whose behaviour the test controls, including incorrect behaviour. */

@@ -1,8 +1,8 @@
 import type { Cancellable, Exclusivity, LossReason } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
-import type { Work } from '../election/lead.ts'
-import type { Leadership } from '../election/leadership.ts'
-import type { ElectionState } from '../election/observe.ts'
+import type { Work } from '../election/work/lead.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
+import type { ElectionState } from '../election/observe/observe.ts'
 
 export interface LeaderHistoryOptions {
   /** The time of an event, in ms. @default time since the history was created */

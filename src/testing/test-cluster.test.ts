@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import type { Leadership } from '../election/leadership.ts'
+import type { Leadership } from '../election/leadership/leadership.ts'
 import { testCluster, type ForcedLoss } from './test-cluster.ts'
 
 const untilAborted = ({ signal }: Leadership): Promise<void> =>

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
-import { HINTS } from '../../election/campaign.ts'
+import { HINTS } from '../../election/campaign/campaign.ts'
 
 /** `a` leads, and `b` and `c` are waiting. Of the two, `b` hears of each change first. */
 async function twoStandbys(kind: ServerKind = {}) {

@@ -1,5 +1,5 @@
 /** What the health checks of `run` and `serve` have in common. */
-import type { HealthCheck, HealthOptions } from '../../election/health.ts'
+import type { HealthCheck, HealthOptions } from '../../election/health/health.ts'
 import type { Resolved } from './config.ts'
 import type { SettingValues } from './settings.ts'
 

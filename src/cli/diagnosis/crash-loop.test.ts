@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { Leader } from '../../election/leader.ts'
-import type { ElectionState } from '../../election/observe.ts'
+import { Leader } from '../../election/observe/leader.ts'
+import type { ElectionState } from '../../election/observe/observe.ts'
 import { CrashLoopWatch } from './crash-loop.ts'
 
 function stateOf(who: string): ElectionState {

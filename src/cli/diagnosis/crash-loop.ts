@@ -2,8 +2,8 @@
  * A process that crashes cannot report its own failure, so an observer infers a crash loop from the leaders that it
  * sees come and go. Nothing is stored, which is why `mandate status` cannot know.
  */
-import { STABLE_AFTER_MS } from '../../election/work-retries.ts'
-import type { ElectionState } from '../../election/observe.ts'
+import { STABLE_AFTER_MS } from '../../election/work/work-retries.ts'
+import type { ElectionState } from '../../election/observe/observe.ts'
 
 /** A rolling deploy of a few replicas stays below this, and the alert waits for larger ones. */
 const SHORT_LEADERSHIPS_MIN = 6

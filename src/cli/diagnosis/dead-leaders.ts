@@ -5,7 +5,7 @@
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { KubernetesBackend, KubernetesLease } from '../../backends/kubernetes.ts'
 import { createElection } from '../../election/election.ts'
-import { STABLE_AFTER_MS } from '../../election/work-retries.ts'
+import { STABLE_AFTER_MS } from '../../election/work/work-retries.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import { requestTimeoutOf } from './read-only-backend.ts'

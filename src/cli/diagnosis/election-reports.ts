@@ -2,7 +2,7 @@
 import type { Guarantee } from '../../contract/backend.ts'
 import type { ClusterView, EmbeddedBackend } from '../../embedded/drivers/embedded/cluster-view.ts'
 import type { ElectionStatus, PeerStatus } from '../../embedded/cluster/wire/messages.ts'
-import { AdvisoryLeader, Leader } from '../../election/leader.ts'
+import { AdvisoryLeader, Leader } from '../../election/observe/leader.ts'
 import { majoritySize } from '../../embedded/protocols/quorum/majority.ts'
 import { leaderJson, type LeaderJson } from './read-only-backend.ts'
 

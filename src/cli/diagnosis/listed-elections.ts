@@ -1,7 +1,7 @@
 /** The elections of a store that can list them, in the form that a cluster reports. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import type { ClusterView } from '../../embedded/drivers/embedded/cluster-view.ts'
-import { Leader } from '../../election/leader.ts'
+import { Leader } from '../../election/observe/leader.ts'
 import { timeLimit } from '../../waiting/within.ts'
 import type { StatusReport } from './cluster-report.ts'
 import type { ElectionReport } from './election-reports.ts'

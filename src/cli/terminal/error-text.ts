@@ -1,6 +1,6 @@
 import { inspect } from 'node:util'
 import { textOfError } from '../../errors.ts'
-import { redact } from '../../input/redact.ts'
+import { redact } from '../../redaction/redact.ts'
 
 /** Returns an error's message without secrets, or inspects a thrown value that has none. */
 export function readable(error: unknown): string {

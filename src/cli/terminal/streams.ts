@@ -10,7 +10,7 @@ import { MandateError } from '../../errors.ts'
 import { printable, printableJson } from '../../input/control-characters.ts'
 import { resetLastStat } from '../../system/files/stat-workaround.ts'
 import { stderrQueue, stdoutQueue } from './log-queue.ts'
-import { redact } from '../../input/redact.ts'
+import { redact } from '../../redaction/redact.ts'
 
 /** A log that nobody reads must not block a leader indefinitely. */
 const LOG_TIMEOUT_MS = 2000

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readFailureReport } from '../../election/failure-report.ts'
+import { readFailureReport } from '../../election/reports/failure-report.ts'
 import { createElection } from '../../index.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { defineRecordStore } from './define-record-store.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { createElection } from '../../election/election.ts'
-import type { Leadership } from '../../election/leadership.ts'
+import type { Leadership } from '../../election/leadership/leadership.ts'
 import { MandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'

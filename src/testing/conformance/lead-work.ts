@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { Leadership } from '../../election/leadership.ts'
+import type { Leadership } from '../../election/leadership/leadership.ts'
 import { begun } from './scene.ts'
 import { theme } from './theme.ts'
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict'
 
 import type { BackendCapabilities } from '../../contract/backend.ts'
-import type { Leadership } from '../../election/leadership.ts'
+import type { Leadership } from '../../election/leadership/leadership.ts'
 import { ELECTION } from './member.ts'
 import { begun } from './scene.ts'
 import { theme } from './theme.ts'

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict'
 
-import type { ElectionState } from '../../election/observe.ts'
+import type { ElectionState } from '../../election/observe/observe.ts'
 import { begun } from './scene.ts'
 import { theme } from './theme.ts'
 

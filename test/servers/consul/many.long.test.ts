@@ -4,7 +4,7 @@ import type { ClientRequest } from 'node:http'
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { consul } from '../../../src/backends/consul.ts'
 import { createElection } from '../../../src/election/election.ts'
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import { eventually } from '../../integration/loopback.ts'
 import { ConsulServers } from '../consul.ts'
 

@@ -13,7 +13,7 @@ import { sourceOf } from '../../../src/backends/mysql/clients.ts'
 import { elects } from '../../../src/cli/commands/doctor/backend.ts'
 import { mysqlFacts } from '../../../src/backends/mysql/facts.ts'
 import { createElection } from '../../../src/election/election.ts'
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
 
 const leaseMs = 10_000

@@ -1,6 +1,6 @@
 import type { ElectionTable } from '../../../src/backends/database/election-table.ts'
 import { KEPT_LEASES } from '../../../src/backends/database/sweeper.ts'
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import type { Holes } from './holes.ts'
 import type { ModelProcess } from './model-process.ts'
 import type { ModelServer } from './model-server.ts'

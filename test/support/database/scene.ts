@@ -1,4 +1,4 @@
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import { advanceUntil, manualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
 import { ModelProcess, type Adapter } from './model-process.ts'

@@ -1,6 +1,6 @@
 /** Runs the real database driver in virtual time, on a server that loses data. A run is a function of its seed. */
 import type { Election } from '../../../src/election/election.ts'
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import { between, type Random } from '../../../src/seams/random.ts'
 import { manualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'

@@ -1,6 +1,6 @@
 import type { ElectionTable, View } from '../../../src/backends/database/election-table.ts'
 import { isElection } from '../../../src/backends/database/row-names.ts'
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 import type { Timer } from '../../../src/seams/clock.ts'
 import { manualClock, type ManualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'

@@ -1,4 +1,4 @@
-import type { Leadership } from '../../../src/election/leadership.ts'
+import type { Leadership } from '../../../src/election/leadership/leadership.ts'
 
 /** Finds elections that stay without a leader although nothing prevents one. */
 export class Vacancies {

@@ -1,7 +1,7 @@
 /** `--health 'cmd'`: runs a shell command whose exit code says whether this replica can do the work. */
 import { spawn } from 'node:child_process'
 import type { Readable } from 'node:stream'
-import type { HealthCheck } from '../../../election/health.ts'
+import type { HealthCheck } from '../../../election/health/health.ts'
 import { signalGroup } from './process-group.ts'
 
 /** How much of the tail of the command's stderr is kept for the log. */

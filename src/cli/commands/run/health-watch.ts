@@ -1,6 +1,6 @@
 /** Runs the command of `--health` as the health check of `run`. */
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
-import { healthSettings, HealthWatch } from '../../../election/health.ts'
+import { healthSettings, HealthWatch } from '../../../election/health/health.ts'
 import { healthOptions } from '../../config/health-settings.ts'
 import { healthCommand } from './health-command.ts'
 import { unmarked } from './process-tree.ts'

@@ -1,7 +1,7 @@
 /**
  * The candidate of `serve`. Its only work is to tell a program whether it leads, and for how long that answer is valid.
  */
-import type { Leadership } from '../../../election/leadership.ts'
+import type { Leadership } from '../../../election/leadership/leadership.ts'
 import type { Clock } from '../../../seams/clock.ts'
 
 /** A promise to a program that this candidate leads at the moment of the response, and for a short time afterwards. */

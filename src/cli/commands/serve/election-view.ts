@@ -2,7 +2,7 @@
  * The state of the election for `serve`. Its own leadership is certain, so that takes precedence over what it observes.
  */
 import type { Exclusivity, Metadata } from '../../../contract/backend.ts'
-import type { ElectionState } from '../../../election/observe.ts'
+import type { ElectionState } from '../../../election/observe/observe.ts'
 import { readable } from '../../terminal/error-text.ts'
 import { leaderJson } from '../../diagnosis/read-only-backend.ts'
 import type { LeaderJson } from '../../diagnosis/read-only-backend.ts'

@@ -6,7 +6,7 @@ import { connect, isIP, type Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 import { finished } from 'node:stream/promises'
 import { connect as connectTls, TLSSocket } from 'node:tls'
-import type { HealthCheck } from '../../../election/health.ts'
+import type { HealthCheck } from '../../../election/health/health.ts'
 import { isLoopback } from '../../../embedded/cluster/tcp/address.ts'
 
 interface Answer {

@@ -1,5 +1,5 @@
 /** The metrics of an election. `leader_election_master_status` is the metric of client-go, which existing alerts read. */
-import type { HealthLog } from '../../../election/health-log.ts'
+import type { HealthLog } from '../../../election/health/health-log.ts'
 import { gauge } from '../../../observability/prometheus-text.ts'
 import type { Counter, MetricFamily } from '../../../observability/prometheus-text.ts'
 import type { ElectionMetrics } from '../../../observability/election-metrics.ts'

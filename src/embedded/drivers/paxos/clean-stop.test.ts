@@ -1,7 +1,7 @@
 /** Peers that stop cleanly and start again, on virtual time. Candidates then need not wait for a lease. */
 import { expect, it } from 'vitest'
 import { createElection } from '../../../election/election.ts'
-import type { Leadership } from '../../../election/leadership.ts'
+import type { Leadership } from '../../../election/leadership/leadership.ts'
 import type { AcceptorRecord, PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
 import { engineWorld } from '../../../../test/support/peer-world.ts'
 import { seededRandom } from '../../../testing/seeded-random.ts'

@@ -5,7 +5,7 @@
 import { expect, it } from 'vitest'
 import { engineWire } from '../../cluster/logless/logless-wire.ts'
 import { createElection } from '../../../election/election.ts'
-import type { Leadership } from '../../../election/leadership.ts'
+import type { Leadership } from '../../../election/leadership/leadership.ts'
 import type { AcceptorRecord, PaxosReply, PaxosRequest } from '../../protocols/paxos/types.ts'
 import { engineWorld } from '../../../../test/support/peer-world.ts'
 import { seededRandom } from '../../../testing/seeded-random.ts'

@@ -1,0 +1,56 @@
+import type { LossReason } from '../../contract/backend.ts'
+import { LateSignal } from '../../seams/late-signal.ts'
+import { inCurrentContext } from '../../waiting/async-context.ts'
+
+/** The `signal` and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
+export class LossNotice {
+  readonly #late = new LateSignal()
+  readonly #lost: Promise<LossReason>
+  #resolve!: (reason: LossReason) => void
+  /** Aborts the signal in the async context of its first reader, which is the code that adds the listeners. */
+  #abort: ((error: () => unknown) => void) | undefined
+  #isWatched = false
+  #isAnnounced = false
+  #wasSeen = false
+
+  constructor() {
+    this.#lost = new Promise((resolve) => (this.#resolve = resolve))
+  }
+
+  get signal(): AbortSignal {
+    this.#isWatched = true
+    this.#abort ??= inCurrentContext((error) => this.#late.abort(error))
+    return this.#late.signal
+  }
+
+  get lost(): Promise<LossReason> {
+    this.#isWatched = true
+    return this.#lost
+  }
+
+  /** Whether a check has revealed the loss, or it was announced through a `signal` or `lost` that the work has read. */
+  get wasNoticed(): boolean {
+    return this.#wasSeen || (this.#isWatched && this.#isAnnounced)
+  }
+
+  /** Mandate reads `lost` itself before the work begins, which must not count. */
+  forgetReaders(): void {
+    this.#isWatched = false
+  }
+
+  /** Records that a check such as `isValid()` has revealed the loss. */
+  seen(): void {
+    this.#wasSeen = true
+  }
+
+  /** Aborts `signal` and then resolves `lost`, even if a listener throws. Call it once. */
+  announce(reason: LossReason, error: () => unknown): void {
+    this.#isAnnounced = true
+    try {
+      if (this.#abort === undefined) this.#late.abort(error)
+      else this.#abort(error)
+    } finally {
+      this.#resolve(reason)
+    }
+  }
+}

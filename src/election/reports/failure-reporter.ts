@@ -1,0 +1,157 @@
+/** Decides when a replica has something to say in the report of `failure-report.ts`, and publishes it meanwhile. */
+import type { Metadata } from '../../contract/backend.ts'
+import type { Clock, Timer } from '../../seams/clock.ts'
+import { linkSignals } from '../../waiting/abort.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
+import { createElection } from '../election.ts'
+import { encodeFailureReport } from './failure-report.ts'
+import type { HealthWatch } from '../health/health.ts'
+import type { WorkListener } from '../work/lead.ts'
+import { publishReport, type Reporter } from './report-publisher.ts'
+import { STABLE_AFTER_MS } from '../work/work-retries.ts'
+
+/** Fewer failures in a row are normal while a connection is being reopened. */
+const FAILURES_MIN = 3
+/** A replica is often unhealthy while it starts, and an election is vacant during a handover. Both pass within this time. */
+const SETTLE_MS = 3000
+
+/** Failures in a row, each within a minute of its start. */
+interface Streak {
+  readonly since: number
+  readonly over: AbortController
+  failures: number
+  metadata: Metadata
+}
+
+export function failureReporterOf(reporter: Reporter): WorkListener {
+  return new FailureReporter(reporter)
+}
+
+/** It sends no request until the work or the health check has failed, and the work never waits for it. */
+export class FailureReporter implements WorkListener {
+  readonly #reporter: Reporter
+  readonly #clock: Clock
+  #streak: Streak | undefined
+  #startedAtMs = 0
+  #recovery: Timer | undefined
+  #isClosed = false
+  #watching: Promise<unknown> | undefined
+  #publishing: Promise<void> | undefined
+
+  constructor(reporter: Reporter) {
+    this.#reporter = reporter
+    this.#clock = reporter.backend.env.clock
+  }
+
+  started(): void {
+    this.#startedAtMs = this.#clock.monotonicMs()
+    if (this.#streak !== undefined)
+      this.#recovery = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
+  }
+
+  succeeded(): void {
+    this.#clear()
+  }
+
+  interrupted(): void {
+    this.#recovery?.cancel()
+  }
+
+  failed(error: unknown): void {
+    this.#recovery?.cancel()
+    if (this.#isClosed || this.#clock.monotonicMs() - this.#startedAtMs >= STABLE_AFTER_MS)
+      return this.#clear()
+    const streak = (this.#streak ??= this.#beginStreak())
+    streak.metadata = encodeFailureReport(error, streak.since)
+    if (++streak.failures === FAILURES_MIN) this.#publishing = this.#publish(streak, this.#publishing)
+  }
+
+  /**
+   * An unhealthy candidate does not campaign, so if all of them are unhealthy, the election looks as if nobody needed it.
+   * They therefore report themselves, but only while it is vacant. Otherwise an unhealthy standby would hold the side
+   * election, and hide the report of a leader whose work fails.
+   */
+  async untilHealthy(health: HealthWatch, signal: AbortSignal): Promise<void> {
+    const healthy = new AbortController()
+    const over = linkSignals([signal, healthy.signal])
+    const since = this.#clock.wallMs()
+    const report = (): Metadata => encodeFailureReport(health.cause, since, 'unhealthy')
+    const reporting = this.#reportWhileVacant(report, over.signal)
+    await health.untilHealthy(signal)
+    healthy.abort()
+    await reporting
+    over.unlink()
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true
+    this.#clear()
+    await Promise.all([this.#watching, this.#publishing])
+  }
+
+  #clear(): void {
+    this.#recovery?.cancel()
+    this.#streak?.over.abort()
+    this.#streak = undefined
+  }
+
+  /** The watch begins with the first failure, or three failures that lie weeks apart would count as a streak. */
+  #beginStreak(): Streak {
+    const over = new AbortController()
+    this.#watching = Promise.all([this.#watching, this.#watchOtherLeaders(over.signal)]).then(() => undefined)
+    return { since: this.#clock.wallMs(), over, failures: 0, metadata: {} }
+  }
+
+  /** Ends the streak once another replica has led for a minute. */
+  async #watchOtherLeaders(signal: AbortSignal): Promise<void> {
+    const { name, backend, candidateId } = this.#reporter
+    const election = createElection({ name, backend, logger: false })
+    let timed: bigint | string | undefined
+    let timer: Timer | undefined
+    try {
+      for await (const state of election.observe({ signal })) {
+        const other = state.type === 'led' && state.leader.id !== candidateId ? state.leader : undefined
+        const leadership = other && ('token' in other ? other.token : other.id)
+        if (leadership === timed) continue
+        timed = leadership
+        timer?.cancel()
+        if (other !== undefined) timer = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
+      }
+    } catch {
+      // The store has refused the election for good, which its candidate reports.
+    } finally {
+      timer?.cancel()
+      await election.close()
+    }
+  }
+
+  async #publish(streak: Streak, earlier: Promise<void> | undefined): Promise<void> {
+    // A session can have only one candidacy in an election.
+    await earlier
+    await publishReport(this.#reporter, () => streak.metadata, streak.over.signal)
+  }
+
+  async #reportWhileVacant(report: () => Metadata, signal: AbortSignal): Promise<void> {
+    await pauseAtMost(this.#clock, SETTLE_MS, signal)
+    if (signal.aborted) return
+    const { name, backend } = this.#reporter
+    const election = createElection({ name, backend, logger: false })
+    let vacancy: AbortController | undefined
+    let publishing: Promise<unknown> | undefined
+    try {
+      for await (const { type } of election.observe({ signal })) {
+        if (type === 'led') vacancy?.abort()
+        if (type !== 'vacant' || vacancy?.signal.aborted === false) continue
+        const { signal: filled } = (vacancy = new AbortController())
+        const settled = Promise.all([publishing, pauseAtMost(this.#clock, SETTLE_MS, filled)])
+        publishing = settled.then(() => publishReport(this.#reporter, report, filled))
+      }
+    } catch {
+      // The store refuses the election, which its candidate reports once it is healthy.
+    } finally {
+      vacancy?.abort()
+      await publishing
+      await election.close()
+    }
+  }
+}

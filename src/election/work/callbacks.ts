@@ -1,0 +1,62 @@
+import type { BackendEnv, Guarantee, LossReason } from '../../contract/backend.ts'
+import { invalidOption } from '../../input/invalid-option.ts'
+import type { LeadershipOf } from '../leadership/advisory-leadership.ts'
+import { endlessWork } from './endless.ts'
+import type { LeadershipBase } from '../leadership/leadership-base.ts'
+import { isAbort, type AnyWork } from './run-work.ts'
+
+export interface StartOptions<G extends Guarantee = 'linearizable'> {
+  /** Closes the election when it aborts. Await `close()` to learn when the work has stopped. */
+  readonly signal?: AbortSignal | undefined
+  /**
+   * Called each time this candidate is elected. Unless it is `endless`, the leadership continues after it returns. If it
+   * throws or rejects, the error is reported, and the candidate resigns and campaigns again after a back-off.
+   */
+  readonly onElected?: ((leadership: LeadershipOf<G>) => unknown) | undefined
+  /**
+   * Called once for each `onElected`, as soon as that leadership ends, also on `close()`. It does not wait for a promise
+   * from `onElected`, so that it can stop what that promise is waiting for.
+   */
+  readonly onLost?: ((reason: LossReason) => unknown) | undefined
+  /**
+   * How long a release waits for the promises of both callbacks, in ms.
+   * @default no limit in a planned stop, such as `close()`, and otherwise one lease
+   */
+  readonly drainMs?: number | undefined
+  /**
+   * Says that `onElected`, which is then required, stays pending for the whole leadership, like a consumer of a socket.
+   * If it returns earlier, it runs again as if it had thrown. A return after 10 s is routine and does not count as failing.
+   * @default false
+   */
+  readonly endless?: boolean | undefined
+}
+
+/**
+ * Turns the callbacks of `start()` into work for `lead()` that lasts as long as the leadership.
+ * @throws INVALID_OPTIONS
+ */
+export function workOf<G extends Guarantee>(
+  { onElected, onLost, endless }: StartOptions<G>,
+  env: BackendEnv,
+): AnyWork<void> {
+  let elected = onElected
+  if (endless === true) {
+    if (onElected === undefined)
+      throw invalidOption('onElected', onElected, 'a function, because endless is true')
+    elected = endlessWork(onElected, env.clock)
+  }
+  const report = (callback: string, leadership: LeadershipBase, error: unknown): void => {
+    if (isAbort(error, leadership.signal)) return
+    env.report({ during: `${callback} of election '${leadership.electionName}'`, error, fromCallback: true })
+  }
+  return async (leadership) => {
+    const ending = leadership.lost.then(onLost).catch((error: unknown) => report('onLost', leadership, error))
+    try {
+      await elected?.(leadership as unknown as LeadershipOf<G>)
+    } catch (error) {
+      if (leadership.isValid()) leadership.fail(error)
+      else report('onElected', leadership, error)
+    }
+    await ending
+  }
+}

@@ -1,0 +1,209 @@
+/**
+ * Keeps a candidate in its election for as long as `lead()` or `start()` runs.
+ *
+ * A leadership can end at any time, and the work can fail, so one campaign is not enough. The loop here campaigns, runs
+ * the work under the leadership that it has won (`run-work.ts`), and decides from how that run ended whether to campaign
+ * again and how soon. It does not keep two leaders apart, since each run has released its leadership before the loop
+ * goes on. Its job is that the work keeps running somewhere, without a broken replica spinning or flooding the log.
+ */
+import type { Guarantee } from '../../contract/backend.ts'
+import { campaign, reportRetried } from '../campaign/campaign.ts'
+import type { CampaignContext } from '../campaign/campaign.ts'
+import type { LeadershipOf } from '../leadership/advisory-leadership.ts'
+import { isRoutineReturn, WorkReturned } from './endless.ts'
+import type { HealthWatch } from '../health/health.ts'
+import type { HeldLeadershipBase } from '../leadership/leadership-base.ts'
+import { logReturn } from '../logger.ts'
+import { checkCallback } from '../options.ts'
+import { onAbort } from '../../waiting/abort.ts'
+import { backOffMs } from '../../waiting/back-off.ts'
+import { pauseAtMost } from '../../waiting/pause.ts'
+import type { ElectionSettings } from '../options.ts'
+import { leadOnce, type LeadResult, type WorkPlan } from './run-work.ts'
+import { checkDrainMs } from './stop-rule.ts'
+import { afterRun, NO_RETRIES, retryDelayMs, saysStop, type Verdict } from './work-retries.ts'
+import { isMandateError, MandateError } from '../../errors.ts'
+import { invalidOption } from '../../input/invalid-option.ts'
+
+/** The delay while the store is unreachable, in ms. After an outage, there may be no leader for as long as the maximum. */
+const RECONNECT_FIRST_MS = 1000
+const RECONNECT_MAX_MS = 4000
+
+/** The key of an internal option of `lead()`. See `WorkPlan.isOwnWork`. */
+export const OWN_WORK = Symbol('ownWork')
+
+/** Runs while this candidate leads. Must stop when `leadership.signal` aborts. */
+export type Work<T, G extends Guarantee = 'linearizable'> = (
+  leadership: LeadershipOf<G>,
+) => T | PromiseLike<T>
+
+export interface LeadOptions {
+  /** Ends `lead()`: the work is aborted, the leadership is released when it has stopped, and the result is undefined. */
+  readonly signal?: AbortSignal | undefined
+  /**
+   * Decides what follows after `work` has thrown, or has blocked the event loop past its lease and then ended without
+   * noticing the loss (LEADERSHIP_LOST). `attempt` counts the failures in a row, however far apart, unless the work is
+   * `endless`. `stop` rejects with the error.
+   * @default 'retry', after a random delay that doubles from 1 s to 30 s, and starts afresh after a run of a minute; the
+   * error is reported as a background failure
+   */
+  readonly onError?: ((error: unknown, attempt: number) => Verdict | PromiseLike<Verdict>) | undefined
+  /**
+   * How long aborted work may take to stop, in ms. After that the leadership is released although the work still runs,
+   * which is reported as a background failure. From then on only a guard that checks the token stops the work.
+   * @default no limit in a planned stop, such as `close()`; one lease after a lost lease, a failing health check or `fail()`
+   */
+  readonly drainMs?: number | undefined
+  /**
+   * Says that the work is not meant to end, like a consumer of a socket. If it returns while it leads, it runs again as
+   * if it had thrown. A return after 10 s is routine: it reaches `onError`, but resets `attempt` and the delay, and does
+   * not count as failing. A thrown error does that after a minute.
+   * @default false
+   */
+  readonly endless?: boolean | undefined
+}
+
+export interface OwnLeadOptions extends LeadOptions {
+  readonly [OWN_WORK]?: boolean
+}
+
+/** Hears how each run of the work ends, and tells other processes why the work is not being done. */
+export interface WorkListener {
+  started(): void
+  /** The work has resigned without an error, or is endless and has had a routine return. */
+  succeeded(): void
+  /** The leadership was lost or taken away, which says nothing about the work. */
+  interrupted(): void
+  failed(error: unknown): void
+  /** Waits as `health.untilHealthy()` does. */
+  untilHealthy(health: HealthWatch, signal: AbortSignal): Promise<void>
+  /** Idempotent. Never rejects. */
+  close(): Promise<void>
+}
+
+export interface LeadPlan<T> extends WorkPlan<T> {
+  readonly onError: LeadOptions['onError']
+  readonly endless: boolean
+  readonly listener: WorkListener | undefined
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkLeadOptions(work: unknown, options: LeadOptions): void {
+  if (typeof work !== 'function') {
+    throw new MandateError('INVALID_OPTIONS', 'the work must be a function', {
+      option: 'work',
+      value: work,
+    })
+  }
+  checkCallback('onError', options.onError)
+  checkDrainMs(options.drainMs)
+  const { endless = false } = options
+  if (typeof endless !== 'boolean') throw invalidOption('endless', endless, 'true or false')
+}
+
+/**
+ * Campaigns and runs the work, repeatedly, until the work returns or `plan.stop` aborts.
+ *
+ * After a loss, the candidate campaigns again at once, because the work has done nothing wrong and the election may have
+ * no other candidate. After an error or a resignation it could win again just as quickly, and repeat what it has just
+ * done. So it pauses first, which gives the other replicas their turn.
+ */
+export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<T>): Promise<T | undefined> {
+  const { settings } = context
+  const { clock, random } = settings.env
+  // It closes while the work drains, so that a shutdown during an outage does not wait for two releases in turn.
+  const unlisten = onAbort(plan.stop, () => void plan.listener?.close())
+  let retries = NO_RETRIES
+  try {
+    while (!plan.stop.aborted) {
+      const leadership = await campaignUntilStopped(context, plan.stop)
+      if (leadership === undefined) break
+      const startedAtMs = clock.monotonicMs()
+      plan.listener?.started()
+      const result = await leadOnce(leadership, plan, settings.env)
+      tellListener(plan.listener, result, leadership)
+      if (result.is === 'value') {
+        adviseOnResult(result.value, settings)
+        logReturn(settings)
+        return result.value
+      }
+      const ranMs = clock.monotonicMs() - startedAtMs
+      retries = afterRun(retries, { ...result, hasFailed: isFailure(result), ranMs }, plan.endless)
+      if (isFailure(result)) {
+        const { error } = result
+        if (error instanceof WorkReturned) adviseOnResult(error.value, settings)
+        if (!isRoutineReturn(error)) context.tracker.failed('work', error)
+        if (await saysStop(plan.onError?.(error, retries.attempt), plan.stop, settings.advise)) throw error
+      }
+      if ('error' in result && retries.isNew && (!isFailure(result) || plan.onError === undefined)) {
+        const during = `work of election '${settings.name}', which runs again`
+        settings.env.report({
+          during,
+          error: result.error,
+          ...(result.is === 'error' && { fromCallback: true }),
+        })
+      }
+      // Work that overran has already taken a whole lease.
+      if (result.is === 'error' || result.is === 'resigned')
+        await pauseAtMost(clock, retryDelayMs(retries, random), plan.stop)
+    }
+    return undefined
+  } finally {
+    unlisten()
+    await plan.listener?.close()
+  }
+}
+
+/**
+ * A pause of the process is not the work's fault. But work that blocks past its lease and then ends without noticing may
+ * do so on every attempt, and would be repeated for ever. That is `overran`, which `onError` can stop.
+ */
+function isFailure<T>(result: LeadResult<T>): result is Extract<LeadResult<T>, { is: 'error' | 'overran' }> {
+  return result.is === 'error' || result.is === 'overran'
+}
+
+function tellListener(
+  listener: WorkListener | undefined,
+  result: LeadResult<unknown>,
+  leadership: HeldLeadershipBase,
+): void {
+  if (isFailure(result) && !isRoutineReturn(result.error)) listener?.failed(result.error)
+  else if (isFailure(result) || (result.is === 'resigned' && !leadership.wasAskedToResign))
+    listener?.succeeded()
+  else listener?.interrupted()
+}
+
+/** Campaigns through the errors that are to be retried. Resolves with undefined after `stop`. */
+async function campaignUntilStopped(
+  context: CampaignContext,
+  stop: AbortSignal,
+): Promise<HeldLeadershipBase | undefined> {
+  const { clock, random } = context.settings.env
+  for (let failures = 1; !stop.aborted; failures++) {
+    try {
+      return await campaign(context, stop)
+    } catch (error) {
+      if (stop.aborted && isMandateError(error, 'CANCELLED')) break
+      if (!context.retryRule.retries(error)) throw error
+      reportRetried(context, error)
+    }
+    await pauseAtMost(clock, backOffMs(random, failures, RECONNECT_FIRST_MS, RECONNECT_MAX_MS), stop)
+  }
+  return undefined
+}
+
+/** The methods by which we recognise a timer, a cron job, a promise, an RxJS Subscription or a BullMQ Worker. */
+const TASK_SHAPES = [['unref'], ['stop'], ['cancel'], ['then'], ['unsubscribe'], ['run', 'pause']]
+
+/** Work that returns a task has left it running, so the task would end up running on every replica that has led. */
+function adviseOnResult(value: unknown, settings: ElectionSettings): void {
+  const isTask = (each: unknown): boolean =>
+    TASK_SHAPES.some((methods) =>
+      methods.every((method) => typeof Reflect.get(Object(each), method) === 'function'),
+    )
+  if (![value].flat().some(isTask)) return
+  settings.advise(
+    'the work returned a timer, a task or a list of promises, which keeps running after this replica has resigned. ' +
+      'Await it in the work, or use election.start({ onElected, onLost })',
+  )
+}

@@ -1,0 +1,55 @@
+/**
+ * How long aborted work is waited for. Elections, spreads, jobs and `mandate run` all follow this rule.
+ *
+ * A successor starts as soon as the election is released, so a limit on the wait lets it run beside work that has not
+ * stopped. A planned stop therefore has no limit: the lease is still renewed, and nothing is wrong but the delay. In an
+ * unplanned stop the successor may be running already, or this replica is broken and its work may never end, so waiting
+ * for ever would protect nothing and could leave the work undone.
+ */
+import { invalidOption } from '../../input/invalid-option.ts'
+
+/**
+ * Why work is stopped. `planned` covers `close()`, a signal, a resignation, a transfer, a drain and a key that moves.
+ * `unplanned` covers a lost lease, a failing health check, `fail()`, and a job's timeout or cancellation. `forced` is
+ * `mandate resign --force`.
+ */
+export type StopKind = 'planned' | 'unplanned' | 'forced'
+
+export interface StopLimits {
+  readonly leaseMs: number
+  /** The user's limit, if there is one. */
+  readonly drainMs?: number | undefined
+}
+
+/** Both times are in ms after the abort, and Infinity stands for never. */
+export interface StopTimes {
+  /** When work that still holds its election is reported as stuck. */
+  readonly stuckAfterMs: number
+  /** When the wait ends although the work still runs. */
+  readonly limitMs: number
+}
+
+/** The longest delay that a timer supports. */
+const DRAIN_MAX_MS = 2 ** 31 - 1
+
+const BY_URGENCY: readonly StopKind[] = ['planned', 'unplanned', 'forced']
+
+export function stopTimes(kind: StopKind, { leaseMs, drainMs }: StopLimits): StopTimes {
+  const limitMs = {
+    planned: drainMs ?? Infinity,
+    unplanned: drainMs ?? leaseMs,
+    forced: Math.min(drainMs ?? leaseMs, leaseMs),
+  }[kind]
+  return { stuckAfterMs: limitMs > leaseMs ? leaseMs : Infinity, limitMs }
+}
+
+/** A stop can have several causes, as when the lease is lost during a shutdown. The most urgent one counts. */
+export function moreUrgent(one: StopKind, other: StopKind): StopKind {
+  return BY_URGENCY.indexOf(other) > BY_URGENCY.indexOf(one) ? other : one
+}
+
+/** @throws INVALID_OPTIONS */
+export function checkDrainMs(drainMs: number | undefined): void {
+  if (drainMs === undefined || (Number.isFinite(drainMs) && drainMs >= 0 && drainMs <= DRAIN_MAX_MS)) return
+  throw invalidOption('drainMs', drainMs, `0 to ${DRAIN_MAX_MS} ms`)
+}

@@ -1,0 +1,54 @@
+/** The text of an error as jobs, keys and elections put it into the store, where every reader can see it. */
+import { causesOf, messageOf, textOfError } from '../errors.ts'
+import { printable } from '../input/control-characters.ts'
+import { CAUSED_BY, redact } from './redact.ts'
+import { hideCutOffPassword } from '../input/secrets.ts'
+
+const LENGTH_MAX = 500
+
+/**
+ * Returns the message and its causes without secrets, in at most `lengthMax` characters. The longest messages are
+ * shortened first, so that a whole SQL statement cannot push out the reason behind it. `thrown` may be an earlier result.
+ */
+export function storedError(thrown: unknown, lengthMax = LENGTH_MAX): string {
+  // Secrets go first, because a cut may remove the `@` by which a password is recognized.
+  const messages = messagesOf(thrown).flatMap((message) => redact(message, thrown).split(CAUSED_BY))
+  return fitted(messages, lengthMax)
+}
+
+/** The same for metadata, in which some stores refuse control characters. */
+export function errorInMetadata(thrown: unknown, lengthMax: number): string {
+  return fitted(printable(storedError(thrown, lengthMax)).split(CAUSED_BY), lengthMax)
+}
+
+/** For an error read from the store. Earlier releases hid less, and may have cut it off within a password. */
+export function hideStoredSecrets(text: string): string {
+  return hideCutOffPassword(redact(text))
+}
+
+/** The same for an error read from metadata, where line breaks are escaped. */
+export function hideMetadataSecrets(text: string): string {
+  return hideStoredSecrets(text.replaceAll('\\n', '\n')).replaceAll('\n', '\\n')
+}
+
+function messagesOf(thrown: unknown): string[] {
+  const messages = [messageOf(thrown)]
+  for (const cause of causesOf(thrown)) {
+    const message = typeof cause === 'string' ? cause : textOfError(cause)
+    // Many wrappers repeat the message of their cause.
+    if (message !== undefined && !messages.some((outer) => outer.includes(message))) messages.push(message)
+  }
+  return messages
+}
+
+function fitted(messages: readonly string[], lengthMax: number): string {
+  const joined = (eachMax: number): string => messages.map((message) => cut(message, eachMax)).join(CAUSED_BY)
+  let eachMax = lengthMax
+  while (eachMax > 1 && joined(eachMax).length > lengthMax) eachMax--
+  // Some stores refuse half of a surrogate pair.
+  return cut(joined(eachMax), lengthMax).replaceAll(/\p{Surrogate}/gu, '')
+}
+
+function cut(text: string, lengthMax: number): string {
+  return text.length <= lengthMax ? text : `${text.slice(0, lengthMax - 1)}…`
+}
