@@ -14,8 +14,9 @@ export class LateSignal {
     return this.#controller.signal
   }
 
-  /** Call this only once. */
+  /** Only the first call counts. */
   abort(reason: () => unknown): void {
+    if (this.#reason !== undefined) return
     this.#reason = reason
     this.#controller?.abort(reason())
   }

@@ -2,6 +2,7 @@
  * The object that a leader holds, from its win to its release. A successor may start as soon as the store has released
  * the election, so the leader's work has to be over by then. However a leadership ends, it therefore takes the same
  * steps: `isValid()` turns false, the signal aborts, the work stops, and only then is the release sent.
+ * `leaseSignal` aborts just before the release, or as soon as the lease is lost.
  *
  * `end` takes the first two steps, synchronously. `release` waits for any work that was registered with `drainFirst`,
  * and takes the last. If the lease runs out instead, the store waits for nobody. The leader then relies on its
@@ -30,7 +31,7 @@ import type { Dependent, LiveDeadline } from './session-deadline.ts'
 import { WorkStop } from '../work/work-stop.ts'
 
 /**
- * A symbol instead of a #private name, so that `signal` and `lost` can be read through a `Proxy` or a derived object.
+ * A symbol instead of a #private name, so that the signals and `lost` can be read through a `Proxy` or a derived object.
  */
 const notice = Symbol('notice')
 
@@ -45,6 +46,12 @@ export interface LeadershipBase {
   readonly electionName: string
   /** Aborts when the leadership ends. `isValid()` is false before that, and stays false. */
   readonly signal: AbortSignal
+  /**
+   * Aborts when a successor may start: the lease is lost, or Mandate no longer waits for the work. In a planned stop that
+   * is later than `signal`, so pass `signal` to waits, and this to requests that should finish. Under `campaign()` nothing
+   * waits for the work, so it aborts right after `signal`.
+   */
+  readonly leaseSignal: AbortSignal
   /** Resolves with the reason after `signal` has aborted. Never rejects. */
   readonly lost: Promise<LossReason>
   /**
@@ -99,6 +106,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   readonly candidateId: string
   readonly electionName: string
   declare readonly signal: AbortSignal
+  declare readonly leaseSignal: AbortSignal
   declare readonly lost: Promise<LossReason>
   /** These are own properties, so that `{ ...leadership }` copies them. */
   static readonly #notices: PropertyDescriptorMap = {
@@ -106,6 +114,12 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
       enumerable: true,
       get(this: HeldLeadershipBase) {
         return this[notice].signal
+      },
+    },
+    leaseSignal: {
+      enumerable: true,
+      get(this: HeldLeadershipBase) {
+        return this[notice].leaseSignal
       },
     },
     lost: {
@@ -302,6 +316,11 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     this.#forgetLease()
     this.workStop.hurry('unplanned')
     this.end(reason, cause)
+    this.#abortLeaseSignal(this.#win.deadline.lapse ?? reason, cause)
+  }
+
+  #abortLeaseSignal(reason: LossReason, cause?: unknown): void {
+    this[notice].announceLeaseEnd(() => this.#lossError(reason, cause))
   }
 
   #forgetLease(): void {
@@ -371,6 +390,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   async #releaseWhenDrained(): Promise<void> {
     await this.#drained
     this.#forgetLease()
+    this.#abortLeaseSignal(this.#reason ?? 'resigned')
     const { candidacy, settings } = this.#win
     if (this.#successor !== undefined) {
       const { to, o, answer } = this.#successor

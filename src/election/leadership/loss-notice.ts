@@ -2,13 +2,12 @@ import type { LossReason } from '../../contract/backend.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
 import { inCurrentContext } from '../../waiting/async-context.ts'
 
-/** The `signal` and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
+/** The signals and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
 export class LossNotice {
-  readonly #late = new LateSignal()
+  readonly #signal = new ReaderSignal()
+  readonly #leaseSignal = new ReaderSignal()
   readonly #lost: Promise<LossReason>
   #resolve!: (reason: LossReason) => void
-  /** Aborts the signal in the async context of its first reader, which is the code that adds the listeners. */
-  #abort: ((error: () => unknown) => void) | undefined
   #isWatched = false
   #isAnnounced = false
   #wasSeen = false
@@ -19,8 +18,12 @@ export class LossNotice {
 
   get signal(): AbortSignal {
     this.#isWatched = true
-    this.#abort ??= inCurrentContext((error) => this.#late.abort(error))
-    return this.#late.signal
+    return this.#signal.signal
+  }
+
+  get leaseSignal(): AbortSignal {
+    this.#isWatched = true
+    return this.#leaseSignal.signal
   }
 
   get lost(): Promise<LossReason> {
@@ -47,10 +50,30 @@ export class LossNotice {
   announce(reason: LossReason, error: () => unknown): void {
     this.#isAnnounced = true
     try {
-      if (this.#abort === undefined) this.#late.abort(error)
-      else this.#abort(error)
+      this.#signal.abort(error)
     } finally {
       this.#resolve(reason)
     }
+  }
+
+  /** Aborts `leaseSignal`. Only the first call counts. */
+  announceLeaseEnd(error: () => unknown): void {
+    this.#leaseSignal.abort(error)
+  }
+}
+
+/** Aborts in the async context of its first reader, which is the code that adds the listeners. */
+class ReaderSignal {
+  readonly #late = new LateSignal()
+  #abort: ((error: () => unknown) => void) | undefined
+
+  get signal(): AbortSignal {
+    this.#abort ??= inCurrentContext((error) => this.#late.abort(error))
+    return this.#late.signal
+  }
+
+  abort(error: () => unknown): void {
+    if (this.#abort === undefined) this.#late.abort(error)
+    else this.#abort(error)
   }
 }

@@ -119,7 +119,12 @@ function settle<T>({ work, owners }: WorkPlan<T>, leadership: HeldLeadershipBase
 export function isAbort(error: unknown, signal: AbortSignal): boolean {
   if (error === signal.reason || isMandateError(error, 'LEADERSHIP_LOST')) return true
   if (error instanceof WorkReturned) return true
-  return isError(error) && (error.name === 'AbortError' || error.cause === signal.reason)
+  if (!isError(error)) return false
+  return (
+    error.name === 'AbortError' ||
+    error.cause === signal.reason ||
+    isMandateError(error.cause, 'LEADERSHIP_LOST')
+  )
 }
 
 function blockedTooLong(leadership: HeldLeadershipBase): MandateError<'LEADERSHIP_LOST'> {

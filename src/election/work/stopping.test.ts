@@ -3,6 +3,7 @@ import { problemsIn } from '../../cli/diagnosis/problems.ts'
 import { folded, StoreReader } from '../../cli/diagnosis/store-reader.ts'
 import { createElection, type Election, type ElectionOptions, type Leadership } from '../../index.ts'
 import { testCluster } from '../../testing/test-cluster.ts'
+import { deferred } from '../../waiting/deferred.ts'
 import { pause } from '../../waiting/pause.ts'
 
 const LEASE_MS = 1000
@@ -111,6 +112,45 @@ describe('a planned stop', () => {
     stop.abort()
     expect(election).toMatchObject({ isLeader: false, state: { type: 'closed' } })
     await cluster.run(election.close())
+  })
+})
+
+describe('leaseSignal', () => {
+  it('outlasts signal in a planned stop, and aborts before the successor starts', async () => {
+    const ended = deferred<void>()
+    const { cluster, election, leadership, standby, addStandby } = await pair(() => ended.promise)
+    const { signal, leaseSignal } = { ...leadership }
+    let hadSuccessor: boolean | undefined
+    leaseSignal.addEventListener('abort', () => (hadSuccessor = standby.isLeader))
+    addStandby()
+    void election.close()
+    await cluster.advance(10 * LEASE_MS)
+    expect([signal.aborted, leaseSignal.aborted]).toEqual([true, false])
+    ended.resolve()
+    await cluster.until(() => standby.isLeader, 100)
+    expect(hadSuccessor).toBe(false)
+  })
+
+  it.each(['leads', 'stops'])('aborts when the lease is lost while the work %s', async (when) => {
+    const { cluster, a, election, leadership, standby, addStandby } = await pair(() => never)
+    addStandby()
+    if (when === 'stops') void election.close()
+    a.disconnect()
+    await cluster.until(() => leadership.leaseSignal.aborted, LEASE_MS)
+    expect([leadership.signal.aborted, standby.isLeader]).toEqual([true, false])
+    expect(leadership.leaseSignal.reason).toMatchObject({
+      code: 'LEADERSHIP_LOST',
+      details: { reason: 'expired' },
+    })
+  })
+
+  it('aborts when the work is given up on', async () => {
+    const { cluster, leadership } = await pair(() => never)
+    leadership.fail('broken')
+    await cluster.advance(LEASE_MS - 1)
+    expect(leadership.leaseSignal.aborted).toBe(false)
+    await cluster.advance(1)
+    expect(leadership.leaseSignal.aborted).toBe(true)
   })
 })
 
