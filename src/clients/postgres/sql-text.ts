@@ -1,0 +1,62 @@
+/**
+ * Writes names and code into SQL for PostgreSQL. The result contains no `$`, `?` or backslash of its own, because ORMs
+ * and migration tools would take those for placeholders.
+ */
+
+/** The name of a table, or the prefix of several. */
+export interface TableName {
+  /** Exactly as the server spells it. If it is absent, the `search_path` decides. */
+  readonly schema: string | undefined
+  readonly name: string
+}
+
+const SCHEMA_MAX_BYTES = 63
+const PLAIN_SCHEMA = /^[\p{L}\p{N}_-]+$/u
+const TABLE_NAME = /^(?:(?:"(?<quoted>(?:[^"]|"")+)"|(?<plain>[^."]+))\.)?(?<name>[a-z_][a-z0-9_]{0,62})$/
+
+/** Completes the description of a valid name in an error message. */
+export const SCHEMA_RULE = `perhaps after a schema, as in ops.NAME, pr-123.NAME or "any other schema".NAME`
+
+/**
+ * Reads `mandate`, `pr-123.mandate` or `"my schema".mandate`. A schema with other characters than letters, digits, `_`
+ * and `-` needs the quotes, so that a stray space or an unexpanded `${SCHEMA}` does not name a new one.
+ */
+export function parseTableName(text: unknown): TableName | undefined {
+  const { quoted, plain, name } = (typeof text === 'string' && TABLE_NAME.exec(text)?.groups) || {}
+  if (name === undefined || (plain !== undefined && !PLAIN_SCHEMA.test(plain))) return undefined
+  const schema = plain ?? quoted?.replaceAll('""', '"')
+  const isValid = !schema || (Buffer.byteLength(schema) <= SCHEMA_MAX_BYTES && !schema.includes('\0'))
+  return isValid ? { schema, name } : undefined
+}
+
+const inDoubleQuotes = (text: string): string => `"${text.replaceAll('"', '""')}"`
+
+/** The inverse of `parseTableName`, for the values that a message suggests. */
+export function formatTableName({ schema, name }: TableName): string {
+  if (schema === undefined) return name
+  return `${PLAIN_SCHEMA.test(schema) ? schema : inDoubleQuotes(schema)}.${name}`
+}
+
+/** Quotes an identifier. Signs that could end a string around it, or pass for a placeholder, become Unicode escapes. */
+export function identifier(name: string): string {
+  const quoted = inDoubleQuotes(name)
+  const escape = (sign: string): string => `!${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
+  const escaped = quoted.replaceAll(/[!$%':;?\\\p{Cc}]/gu, escape)
+  return escaped === quoted ? quoted : `U&${escaped} UESCAPE '!'`
+}
+
+/** The name as SQL. It ends with the bare name, so a suffix such as `_store` may be appended. */
+export const tableSql = ({ schema, name }: TableName): string =>
+  schema === undefined ? name : `${identifier(schema)}.${name}`
+
+/** The expression of type `regclass` for a result of `tableSql`. That type's own parser knows no Unicode escapes. */
+export function regclassOf(table: string): string {
+  const [, schema, name] = /^U&(".*") UESCAPE '!'(\.\w+)$/s.exec(table) ?? []
+  return schema === undefined ? `'${table}'::regclass` : `U&'${schema}${name}' UESCAPE '!'::regclass`
+}
+
+/** Quotes SQL of our own. */
+export const quote = (code: string): string => `'${code.replaceAll("'", "''")}'`
+
+/** An anonymous PL/pgSQL block. */
+export const block = (code: string): string => `DO ${quote(code)}`
