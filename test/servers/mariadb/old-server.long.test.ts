@@ -1,4 +1,4 @@
-/** A server whose `uuid_short()` has carried into its start time. `test/upgrade/` has it beside an earlier release. */
+/** A server whose `uuid_short()` has carried into its start time. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { DataLossTracker } from '../../../src/backends/database/data-loss-tracker.ts'
