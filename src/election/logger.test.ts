@@ -44,7 +44,7 @@ describe('a logger gets each win and each loss', () => {
     const lines = await linesOf(pino({ base: null, timestamp: false }, stream), stream)
     const [info, warn] = [30, 40]
     expect(lines.map((line) => JSON.parse(line) as unknown)).toEqual(
-      messages.map((msg, index) => ({ level: index === 3 ? warn : info, msg })),
+      messages.map((msg, index) => ({ level: index === 3 ? warn : info, election: 'billing', msg })),
     )
   })
 
@@ -53,7 +53,11 @@ describe('a logger gets each win and each loss', () => {
     const logger = winston.createLogger({ transports: new winston.transports.Stream({ stream }) })
     const lines = await linesOf(logger, stream)
     expect(lines.map((line) => JSON.parse(line) as unknown)).toEqual(
-      messages.map((message, index) => ({ level: index === 3 ? 'warn' : 'info', message })),
+      messages.map((message, index) => ({
+        level: index === 3 ? 'warn' : 'info',
+        election: 'billing',
+        message,
+      })),
     )
   })
 })

@@ -21,8 +21,9 @@ export class FailureLog {
     this.#context = context
   }
 
-  report(key: string, failure: BackgroundFailure): void {
-    const { env } = this.#context
+  report(key: string, given: BackgroundFailure): void {
+    const { env, settings } = this.#context
+    const failure = { ...given, about: { election: settings.name, key } }
     const nowMs = env.clock.monotonicMs()
     if (nowMs >= this.#periodEndMs) {
       this.#periodEndMs = nowMs + PERIOD_MS

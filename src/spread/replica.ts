@@ -1,5 +1,6 @@
 import type { BackendEnv } from '../contract/backend.ts'
 import type { Election } from '../election/election.ts'
+import { safely } from '../election/logger.ts'
 import { isGivenUp, publish } from '../observability/channels.ts'
 import type { Timer } from '../seams/clock.ts'
 import type { Drain } from '../seams/drain.ts'
@@ -166,10 +167,8 @@ export class Replica implements ReplicaContext {
 
   log(level: 'info' | 'warn', message: string): void {
     const { logger, name, candidateId } = this.settings
-    const logged = (async () => logger?.[level](`spread '${name}': '${candidateId}' ${message}`))()
-    logged.catch((error: unknown) =>
-      this.env.report({ during: `logger of spread '${name}'`, error, fromCallback: true }),
-    )
+    if (logger !== null)
+      safely(logger, name, this.env)(level, `spread '${name}': '${candidateId}' ${message}`)
   }
 
   /** All changes of one turn of the event loop go into one message. */

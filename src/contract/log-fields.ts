@@ -1,0 +1,22 @@
+import type { LogFields } from './backend.ts'
+
+/**
+ * Binds `fields` to a logger that has `child()`. pino, winston and bunyan agree on that method, but not on where fields
+ * belong among the arguments of `warn()`. Any other logger is returned as it is, and so is one whose `child()` means
+ * something else.
+ */
+export function withFields<Logger extends { warn(message: string): void }>(
+  logger: Logger,
+  fields: LogFields,
+): Logger {
+  const defined = Object.entries(fields).filter(([, value]) => value !== undefined)
+  if (defined.length === 0) return logger
+  try {
+    const child = (logger as { child?(fields: object): Logger | undefined }).child?.(
+      Object.fromEntries(defined),
+    )
+    return typeof child?.warn === 'function' ? child : logger
+  } catch {
+    return logger
+  }
+}
