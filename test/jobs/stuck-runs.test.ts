@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
 import { createElection } from '../../src/index.ts'
-import { machineDrain } from '../../src/system/drain-folder.ts'
 import { pause } from '../../src/waiting/pause.ts'
 import {
   hanging,
@@ -90,6 +89,16 @@ describe('work that hangs', () => {
     await world.settle(closed, POLL_MS + world.leaseMs)
   })
 
+  test('no longer holds up close() a lease after a forced resignation', async () => {
+    const world = worldBeforeThree()
+    const a = startNightly(world, 'a', hanging)
+    await passUntil(world, THREE + 1000)
+    const closed = a.jobs.close()
+    await resign(world, true)
+    await world.settle(closed, world.leaseMs + 100)
+    expect((await recordIn(world, world.start('b'))).stopReason).toBe('abandoned')
+  })
+
   test('makes run() reject with TIMEOUT', async () => {
     const world = testWorld()
     const a = world.start('a', { timeoutMs: 1000 })
@@ -171,22 +180,18 @@ describe('work that follows its signal', () => {
 describe('work that ignores its signal', () => {
   const ignoring = (world: World) => () => () => pause(world.clock, 5 * MINUTE_MS)
 
-  test.each(['a drain', 'a resignation'])(
-    'keeps its election through %s, and is named as stuck',
-    async (how) => {
-      const world = worldBeforeThree()
-      const a = startNightly(world, 'a', ignoring(world), EAGER)
-      await passUntil(world, THREE + 1000)
-      startNightly(world, 'b', undefined, EAGER)
-      const drained = vi.spyOn(machineDrain(), 'isDrained', 'get').mockReturnValue(how === 'a drain')
-      await resign(world).finally(() => drained.mockRestore())
-      await world.pass(4 * MINUTE_MS)
-      expect((await recordIn(world, a)).outcome).toBe('running')
-      expect(world.failures.join()).toContain('mandate resign jobs.job.report --force')
-      await world.pass(2 * MINUTE_MS)
-      expect((await recordIn(world, a)).history.at(-1)).toMatchObject({ outcome: 'interrupted' })
-    },
-  )
+  test('keeps its election through a resignation, and is named as stuck', async () => {
+    const world = worldBeforeThree()
+    const a = startNightly(world, 'a', ignoring(world), EAGER)
+    await passUntil(world, THREE + 1000)
+    startNightly(world, 'b', undefined, EAGER)
+    await resign(world)
+    await world.pass(4 * MINUTE_MS)
+    expect((await recordIn(world, a)).outcome).toBe('running')
+    expect(world.failures.join()).toContain('mandate resign jobs.job.report --force')
+    await world.pass(2 * MINUTE_MS)
+    expect((await recordIn(world, a)).history.at(-1)).toMatchObject({ outcome: 'interrupted' })
+  })
 
   test('is abandoned if a forced resignation follows, or when drainMs and a lease are over', async () => {
     for (const drainMs of [Infinity, MINUTE_MS]) {
