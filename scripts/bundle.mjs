@@ -40,7 +40,7 @@ const optionalPackages = {
 
 const library = Object.fromEntries(entries.map(({ module, source }) => [module, join(root, source)]))
 
-/** A `mandate run` of an earlier release loads these files by name, even after the package was upgraded under it. */
+/** A running `mandate run` of the previous release loads these files by name, even after the package was upgraded under it. */
 const stableNames = { warden: 'guard', 'warden-release': 'guard-release' }
 
 const common = {

@@ -44,7 +44,7 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
     session.candidacy({ election, exclusivity: 'time', priority: 0, metadata: {} }).campaign()
   }
   expect(prepares()).toHaveLength(200)
-  const by = { session: 'y~1', id: 'y', token: 1, exclusivity: 'time' } as const
+  const by = { id: 'y', token: 1, exclusivity: 'time' } as const
   for (const request of prepares().slice(0, 50)) {
     if (request.type !== 'prepare') continue
     const { instance, ballot } = request
@@ -54,7 +54,6 @@ it('campaigns in two hundred elections at a time, and lets timers run in between
       ballot,
       by,
       silentMs: 0,
-      ahead: 1,
       told: 0,
       life: 1,
       tie: 1,

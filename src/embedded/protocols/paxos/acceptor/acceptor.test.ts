@@ -105,7 +105,8 @@ it('never sends the key of a session to another one, which could end it', () => 
   const acceptors = new Acceptors()
   acceptors.propose('a', 'p~key', 1, { id: 'p' })
   const held = acceptors.prepare('a', 'q~key', 2)
-  expect(held).toMatchObject({ type: 'held', by: { session: 'p', id: 'p' } })
+  expect(held).toMatchObject({ type: 'held', by: { id: 'p' } })
+  expect(JSON.stringify(held)).not.toContain('~key')
 })
 
 describe('an acceptor that crashed', () => {

@@ -89,9 +89,8 @@ function enqueue(acceptor: Acceptor, entry: Entry, { from, request, rival }: Bal
     type: 'held',
     instance,
     ballot,
-    by: { session: rival.id, id: rival.id, token: rival.token, exclusivity: rival.exclusivity },
+    by: { id: rival.id, token: rival.token, exclusivity: rival.exclusivity },
     silentMs,
-    ahead: 0,
     told: session.notificationsSent,
     ...supportEpochOf(acceptor, session),
   })
