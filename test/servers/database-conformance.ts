@@ -9,6 +9,7 @@ import { backendConformance } from '../../src/testing/conformance.ts'
 import { createElection } from '../../src/election/election.ts'
 import { Pulse } from '../integration/pulse.ts'
 import { unlessStalled } from '../integration/stalls.ts'
+import { playCallsInARow, type Connect } from './calls-in-a-row.ts'
 import { playOnServers, serverWorld, type ServerSuite } from './conformance-world.ts'
 import { playOddRows, type RowEdits } from './odd-rows.ts'
 import type { Matcher } from './proxy.ts'
@@ -112,6 +113,14 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   }
   const leftOut = Object.entries(suite.absent ?? {}).map(([hook, reason]) => `no ${hook} here: ${reason}`)
   playOnServers(suite, [...leftOut, ...new Set(skip.map(({ reason }) => reason))])
+
+  const storeOf = async (prefix: string): Promise<Connect> => {
+    await suiteOf.prepare?.(shared, prefix)
+    return (options) => backend(shared.address, { prefix, ...options })
+  }
+  describe(`${name} makes nobody wait needlessly`, () => {
+    playCallsInARow(storeOf)
+  })
 
   if (edits !== undefined)
     playOddRows(async (prefix) => {

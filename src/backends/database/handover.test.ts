@@ -3,6 +3,7 @@ import { describe, expect, it } from 'vitest'
 import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 import { HINTS } from '../../election/campaign/campaign.ts'
+import { pause } from '../../waiting/pause.ts'
 
 /** `a` leads, and `b` and `c` are waiting. Of the two, `b` hears of each change first. */
 async function twoStandbys(kind: ServerKind = {}) {
@@ -72,7 +73,7 @@ describe('a leader that resigns and campaigns again', () => {
   // With a lease of 30 s, standbys poll every 3 s, and sessions are renewed every 10 s.
   it.for<[number, string, Term]>([
     [100, 'notifications arrive', { ledMs: 5000, hasNotifications: true }],
-    [100, 'none is listed yet', { ledMs: 5000, isAlone: true }],
+    [30, 'none is waiting', { ledMs: 5000, isAlone: true }],
     [3100, 'standbys poll', { ledMs: 5000 }],
     [3100, 'standbys poll, and a renewal comes in between', { ledMs: 9970 }],
     [1000, 'standbys poll, but it has led no longer than that', { ledMs: 1000 }],
@@ -98,7 +99,9 @@ describe('a leader that resigns and campaigns again', () => {
     const resignedAtMs = clock.trueMs()
     await clock.advanceAsync(30)
     await within(5000, election.campaign(options))
-    expect(clock.trueMs() - resignedAtMs).toBeCloseTo(waitMs, -2)
+    const waitedMs = clock.trueMs() - resignedAtMs
+    expect(waitedMs).toBeGreaterThanOrEqual(waitMs - 15)
+    expect(waitedMs).toBeLessThan(waitMs + 60)
   })
 })
 
@@ -113,4 +116,48 @@ it('a standby that gives up and campaigns again does not hold back', async () =>
   await expect(within(10, cancelled)).rejects.toMatchObject({ code: 'CANCELLED' })
   await within(10, leadership.resign())
   expect((await within(20, election.campaign())).isValid()).toBe(true)
+})
+
+describe.each([true, false])('calls of tryLead() in a row (notifications: %s)', (hasNotifications) => {
+  it('take a few round trips each', async () => {
+    const { start, within, lead } = scene({ hasNotifications })
+    const a = start('a')
+    await lead(a, 'other')
+    const election = a.election('job')
+    for (let call = 0; call < 20; call++)
+      expect(
+        await within(
+          20,
+          election.tryLead(() => call),
+        ),
+      ).toEqual({ ran: true, value: call })
+  })
+
+  it('let each waiting candidate lead, however much slower its link is', async () => {
+    const { clock, start, within } = scene({ hasNotifications })
+    const a = start('a')
+    const election = a.election('job')
+    const stop = new AbortController()
+    const calling = (async () => {
+      while (!stop.signal.aborted) await election.tryLead(() => pause(a.clock, 50))
+    })()
+    await clock.advanceAsync(2 * LEASE_MS)
+    const turns = ['b', 'c', 'd'].map(async (id) => {
+      const rival = start(id)
+      rival.fate = () => ({ requestMs: 15, replyMs: 15 })
+      await (await rival.election('job').campaign()).resign()
+    })
+    await expect(within(2 * LEASE_MS, Promise.all(turns))).resolves.toHaveLength(3)
+    stop.abort()
+    await within(LEASE_MS, calling)
+  })
+})
+
+it('a leader yields if one page of the store cannot show that nobody waits', async () => {
+  const { clock, start, within, lead } = scene()
+  const a = start('a', LEASE_MS, () => ({ list: () => Promise.resolve({ rows: [], next: 'more' }) }))
+  await within(50, (await lead(a)).resign())
+  const resignedAtMs = clock.trueMs()
+  await lead(a)
+  expect(clock.trueMs() - resignedAtMs).toBeCloseTo(100, -1.5)
 })

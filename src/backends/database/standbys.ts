@@ -12,17 +12,21 @@ export async function isWaiting(
   return context.aliveForMs(await context.read(standbyName(election, candidateId), signal)) > 0
 }
 
-/** Whether another session waits for this election. It reads one page, which may miss a standby in a large Redis. */
-export async function hasStandby(
+/**
+ * Whether another session waits for this election. It reads one page, which in a large Redis may end before the row of a
+ * standby.
+ */
+export async function lookForStandby(
   context: DatabaseContext,
   { election, signal }: Cancellable & { readonly election: string },
   { id }: SessionIdentity,
-): Promise<boolean> {
+): Promise<'found' | 'none' | 'unknown'> {
   const namePrefix = standbyPrefix(election)
-  const { rows } = await context.page({ namePrefix }, signal)
-  return rows.some(
+  const { rows, next } = await context.page({ namePrefix }, signal)
+  const isFound = rows.some(
     ({ name, sessionRow }) => name.startsWith(namePrefix) && sessionRow !== null && sessionRow.id !== id,
   )
+  return isFound ? 'found' : next === undefined ? 'none' : 'unknown'
 }
 
 export class StandbyRow {
