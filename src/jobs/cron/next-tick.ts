@@ -1,0 +1,42 @@
+import { checkKeys } from '../../election/options.ts'
+import { isTime } from '../format/record.ts'
+import { check } from '../options.ts'
+import type { NextTick } from '../rules/timetable.ts'
+import { checkText, ticksOf } from './expression.ts'
+import { TIME_ZONE } from './time-zone.ts'
+
+export interface NextTickOptions {
+  /** An IANA name such as `Europe/Berlin`. It is required, so that the answer does not depend on the machine. */
+  readonly timezone: string
+  /**
+   * The tick is later than this time, which is a date or a number of ms since 1970.
+   * @default the current time
+   */
+  readonly after?: Date | number | undefined
+}
+
+/** Schedules that fall due together are often equal. A parsed one takes about 160 kB, so only a few are kept. */
+const RECENT_MAX = 16
+const recent = new Map<string, NextTick>()
+
+/**
+ * The next time at which `cron()` would run an expression, or null if its last date has passed. It has the same syntax,
+ * checks and rules for daylight saving time, and it answers or refuses quickly for any text, so you can pass it what a
+ * customer has typed. It sets no limit on how often an expression ticks.
+ * @throws INVALID_OPTIONS, whose `details.option` is `expression`, `timezone` or `after`
+ */
+export function nextTick(expression: string, options: NextTickOptions): Date | null {
+  const { timezone, after = Date.now() } = options ?? {}
+  checkText(expression)
+  check(typeof timezone === 'string', 'timezone', timezone, TIME_ZONE)
+  checkKeys(options, ['timezone', 'after'], '')
+  const afterMs: unknown = after?.valueOf()
+  check(isTime(afterMs) && afterMs >= 0, 'after', after, 'a Date or ms since 1970')
+
+  const key = JSON.stringify([expression, timezone])
+  const next = recent.get(key) ?? ticksOf(expression, timezone, Number(afterMs))
+  if (!recent.has(key) && recent.size >= RECENT_MAX) recent.clear()
+  recent.set(key, next)
+  const tick = next(Number(afterMs))
+  return tick === Infinity ? null : new Date(tick)
+}
