@@ -2,7 +2,7 @@
  * Hides the arguments in the error of a failed command. Node.js writes `Command failed: `, the whole command line and
  * then the program's stderr, and no list of flags could tell which arguments are secret.
  */
-import { hidden } from '../input/secrets.ts'
+import { hidden, isOrdinary } from '../input/secrets.ts'
 
 const FAILED = 'Command failed: '
 
@@ -18,12 +18,15 @@ const cause = String.raw`(?: with (?:exit code \d+|E[A-Z]+|SIG\w+ \([^:\n]{1,80}
 const force = String.raw`(?: and was forcefully terminated after [\d.]+ milliseconds)?`
 /** `Command` is a word of its own, unlike in `GetObjectCommand`, but it may follow an escape or a colour code. */
 const opening = String.raw`(?<![A-Za-z]{2}|[A-Z]\d)Command(?:${endings.join('|')})${cause}${force}: `
-/** Many wrappers put the program's output there, which begins like `ERROR:`. No program is named so, but a drive is. */
-const notOutput = String.raw`(?!\s*[^\s=]{2,}:(?:\s|$))`
+/**
+ * Many wrappers put output there, which begins like `ERROR:` or with a status code. No program is named so, but a drive
+ * is.
+ */
+const notOutput = String.raw`(?!\s*(?:[^\s=]{2,500}:|\d+)(?:\s|$))`
 /** A log may get a text that was already redacted and put on one line. What follows is then the program's output. */
 const notHidden = String.raw`(?!\S{1,500} \*\*\*(?:\\n| ))`
-/** The line ends at a line break that is neither quoted nor escaped. */
-const commandLine = String.raw`(?:[^\n'"\\]+|'[^']*'|"[^"]*"|\\\n|.)*`
+/** The line ends at a line break or a cause that is neither quoted nor escaped. */
+const commandLine = String.raw`(?:[^\n'"\\;]+|'[^']*'|"[^"]*"|\\\n|(?!; caused by: ).)*`
 const failedCommand = new RegExp(String.raw`(${opening})${notOutput}${notHidden}\s*(${commandLine})`, 'g')
 /** A quote may be unclosed, because an earlier release has cut the text off. */
 const shellWord = /(?:'[^']*'?|"[^"]*"?|`[^`]*`?|\$\([^)]*\)?|\\.|[^\s\\])+/g
@@ -36,7 +39,14 @@ export function hideArguments(text: string, errors: readonly unknown[]): string 
   return errors
     .flatMap((error) => commandOf(error) ?? [])
     .reduce((rest, line) => rest.replaceAll(FAILED + line, () => FAILED + programOf(line)), text)
-    .replace(failedCommand, (_, start: string, line: string) => start + programOf(line))
+    .replace(failedCommand, (all, start: string, line: string) =>
+      start === FAILED && isSentence(line) ? all : start + programOf(line),
+    )
+}
+
+/** Other libraries use the words of Node.js too, as in `Command failed: disk is full`. */
+function isSentence(line: string): boolean {
+  return line.split(/,? /).every((word) => /^\w/.test(word) && isOrdinary(word))
 }
 
 function programOf(line: string): string {

@@ -14,6 +14,7 @@ test.each([
   [['ann@example.org', 7]],
   [['ann@example.org', null]],
   [['***', 'ann@example.org']],
+  [['a; caused by: b', 'ann@example.org']],
   [['Dear Ann,\n\nyour order', ['a', 'b']]],
 ])("Drizzle's error keeps its statement and loses the values %j, also as mere text", (values) => {
   const error = failedInsert(values)
@@ -34,9 +35,9 @@ test.each([
 })
 
 test('values that an earlier release stored are hidden when they are read', () => {
-  const stored = `${failedInsert(['ann@example.org']).message}; caused by: no space`
-  expect(hideStoredSecrets(stored)).toBe(`${SHOWN}; caused by: no space`)
-  expect(hideMetadataSecrets(printable(stored))).toBe(printable(`${SHOWN}; caused by: no space`))
+  const stored = failedInsert(['a; caused by: b', 'ann@example.org']).message
+  expect(hideStoredSecrets(stored)).toBe(SHOWN)
+  expect(hideMetadataSecrets(printable(stored))).toBe(printable(SHOWN))
 })
 
 test('the values of a bulk insert are hidden, even if they are many megabytes long', () => {

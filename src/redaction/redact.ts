@@ -5,21 +5,21 @@
 import { causesOf, messageOf } from '../errors.ts'
 import { hideArguments } from './failed-command.ts'
 import { hideQueryValues } from './failed-query.ts'
+import { hideUrlKeys } from './failed-request.ts'
 import { hideApiKeys, hideSecrets } from '../input/secrets.ts'
 
-/** Joins the messages of an error and its causes in the store. */
-export const CAUSED_BY = '; caused by: '
-
 /**
- * Puts `***` in place of passwords, keys, the arguments of a failed command and the values of a failed query.
+ * Puts `***` in place of passwords, keys, the arguments of a failed command, the values of a failed query, and
+ * whatever in an HTTP URL may be a key. A text that is already redacted stays as it is.
  *
  * Redact a text before you cut or escape it, because secrets are recognized by what surrounds them. If the text comes
  * from an error, pass that as `thrown`, since it may know exactly what its arguments or values were.
  */
 export function redact(text: string, thrown?: unknown): string {
   const errors = [thrown, ...causesOf(thrown)]
-  const messages = text.split(CAUSED_BY).map((one) => hideArguments(hideQueryValues(one, errors), errors))
-  return hideSecrets(hideApiKeys(messages.join(CAUSED_BY)))
+  // A command goes first, because its arguments may hold a statement.
+  const withoutData = hideQueryValues(hideArguments(text, errors), errors)
+  return hideUrlKeys(hideSecrets(hideApiKeys(withoutData)))
 }
 
 export function redactedMessage(thrown: unknown): string {

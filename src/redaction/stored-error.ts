@@ -1,10 +1,12 @@
 /** The text of an error as jobs, keys and elections put it into the store, where every reader can see it. */
 import { causesOf, messageOf, textOfError } from '../errors.ts'
 import { printable } from '../input/control-characters.ts'
-import { CAUSED_BY, redact } from './redact.ts'
+import { redact } from './redact.ts'
+import { statementIn } from './sql-statement.ts'
 import { hideCutOffPassword } from '../input/secrets.ts'
 
 const LENGTH_MAX = 500
+const CAUSED_BY = '; caused by: '
 
 /**
  * Returns the message and its causes without secrets, in at most `lengthMax` characters. The longest messages are
@@ -42,11 +44,20 @@ function messagesOf(thrown: unknown): string[] {
 }
 
 function fitted(messages: readonly string[], lengthMax: number): string {
-  const joined = (eachMax: number): string => messages.map((message) => cut(message, eachMax)).join(CAUSED_BY)
+  // More messages than characters could never fit.
+  const parts = messages.slice(0, lengthMax).map(partsOf)
+  const joined = (eachMax: number): string =>
+    parts.map((message) => message.map((part) => cut(part, eachMax)).join('')).join(CAUSED_BY)
   let eachMax = lengthMax
   while (eachMax > 1 && joined(eachMax).length > lengthMax) eachMax--
   // Some stores refuse half of a surrogate pair.
   return cut(joined(eachMax), lengthMax).replaceAll(/\p{Surrogate}/gu, '')
+}
+
+/** Knex has the statement and the reason in one message, so each of them is cut on its own. */
+function partsOf(text: string): string[] {
+  const end = statementIn(text)?.end ?? 0
+  return text.startsWith(' - ', end) ? [text.slice(0, end), text.slice(end)] : [text]
 }
 
 function cut(text: string, lengthMax: number): string {

@@ -1,0 +1,29 @@
+/** Hides keys in the error of a failed HTTP request. Clients name the URL, and services take a key in any part of it. */
+import { hidden } from '../input/secrets.ts'
+
+/** Punctuation at the end belongs to the sentence. */
+const httpUrl = /\b(https?:\/\/[^\s/?#'"<>\\]*)([^\s?#'"<>\\]*)(\?[^\s"<>\\]*[^\s'"<>\\.,:;)])?/gi
+
+const RANDOM_LENGTH_MIN = 20
+const RANDOM_BREAKS_MIN = 4
+/** Places that are rare in names and dates: a digit beside a letter, and a change of case that begins no word. */
+const breaks = /\d(?=[A-Za-z])|[A-Za-z](?=\d)|[a-z](?=[A-Z](?![a-z]{2}))|[A-Z](?=[A-Z][a-z])/g
+
+/** Keeps the host, the readable parts of the path and the names in the query. */
+export function hideUrlKeys(text: string): string {
+  return text.replace(
+    httpUrl,
+    (_, origin: string, path: string, query: string | undefined) =>
+      origin +
+      path.replace(/[^/,;()]+/g, hideRandom) +
+      (query ?? '').replace(/(?<=^\?|&)([^&=]*=)?([^&]+)/g, (pair, key: string | undefined) =>
+        key === undefined ? hideRandom(pair) : key + hidden,
+      ),
+  )
+}
+
+function hideRandom(segment: string): string {
+  if (segment.length < RANDOM_LENGTH_MIN) return segment
+  const found = segment.replaceAll(/%[\dA-F]{2}/gi, '-').match(breaks) ?? []
+  return found.length < RANDOM_BREAKS_MIN ? segment : hidden
+}
