@@ -5,6 +5,7 @@ import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { assignSlots, settledSeats } from './assignment.ts'
 import type { ReplicaContext } from './context.ts'
+import { withdrawDismissal } from './dismissal.ts'
 import { encodePlan } from './plan.ts'
 import type { Plan } from './plan.ts'
 import { Roster } from './roster.ts'
@@ -29,6 +30,7 @@ export async function publishPlans(
   const { signal } = leadership
   let change = deferred<void>()
   const roster = new Roster(context, own.seat, () => change.resolve())
+  void withdrawDismissal(context.settings.backend, context.settings.name, leadership)
   let plan: Plan | undefined
   let published: string | undefined
   try {

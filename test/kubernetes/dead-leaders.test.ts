@@ -63,6 +63,7 @@ it('with the option lease, the one election is not taken for a spread', async ()
   expect(await reader.named('x')).toEqual({
     jobs: [],
     emptyLists: [],
+    fullLists: [],
     spreads: [],
     failures: [],
     readFailure: null,

@@ -266,7 +266,7 @@ test.each([
 ])("if only the peers '%s' answer, and have no quorum, the verdict is: %s", (ids, verdict) => {
   const answers = ids.split('').map((id) => peerStatus(id, {}))
   const report = reportOf(backend, { answers, silent: [] }, 'billing', 7)
-  const work = { jobs: [], spreads: [], failures: [], readFailure: null }
+  const work = { jobs: [], spreads: [], fullLists: [], failures: [], readFailure: null }
   expect(problemsIn({ ...report, ...work, name: 'billing', canList: true })).toMatchObject([
     { description: expect.stringContaining(verdict) },
   ])

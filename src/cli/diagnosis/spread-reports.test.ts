@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest'
 import { SpreadWorld, tenants } from '../../../test/support/spread-world.ts'
 import type { Metadata } from '../../contract/backend.ts'
+import { encodeFailureReport } from '../../election/reports/failure-report.ts'
+import { encodeStuckWork } from '../../election/reports/stuck-report.ts'
 import { prometheusText } from '../../observability/prometheus-text.ts'
 import { encodePlan, MEMBER } from '../../spread/plan.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
+import { dismissSpread } from '../commands/spread.ts'
 import { dashboardPage } from '../http/dashboard/page.ts'
 import { foldSpreads, spreadMetrics } from './spread-reports.ts'
-import { StoreReader } from './store-reader.ts'
+import { folded, NO_WORK, StoreReader } from './store-reader.ts'
 
 function led(name: string, id: string, metadata: Metadata = {}) {
   const leader = { id, token: '1', scope: 's', rank: null, metadata }
@@ -84,4 +87,64 @@ test('a replica that has stepped aside is found beyond the seats of the plan, wi
     ],
     health: { state: 'failing', reason: expect.stringMatching(/r1 stepped aside.*no secret$/) },
   })
+})
+
+test('the dashboard names a stuck key and marks its replica, without the fields of the report', () => {
+  const stuck = { since: 0, canForce: true }
+  const elections = [
+    ...listed.slice(0, -1),
+    led('tenants.spread.slot.2', 'a', encodeStuckWork({ ...stuck, key: 'acme' })),
+    led('billing', 'a', { zone: 'north', ...encodeStuckWork(stuck) }),
+  ]
+  const overview = { at: 0, elections, cluster: null, leaderships: [] }
+  const { body } = dashboardPage('peer', overview, { live: undefined, ready: undefined }, null)
+  expect(body).toContain('<title>2 problems: acme of tenants does not stop, billing has work')
+  expect(body).toContain('"badge bad">stuck<')
+  expect(body).toContain('<bdi>zone: north</bdi>')
+})
+
+test('a new spread whose replicas are all unhealthy is reported, until one of them is healthy', async () => {
+  const world = new SpreadWorld(tenants(6))
+  let isRepaired = false
+  world.add({ candidate: { health: () => isRepaired || Promise.reject(new Error('no broker')) } })
+  world.add({ candidate: { health: () => Promise.reject(new Error('no broker')) } })
+  const reader = new StoreReader(world.cluster.process('operator').backend)
+  await world.cluster.advance(15_000)
+  const reason = expect.stringMatching(/^runs no keys, and the health check of r\d fails: .*no broker/)
+  expect(await world.cluster.run(reader.named('tenants'))).toMatchObject({
+    spreads: [{ health: { state: 'overdue', cause: 'unhealthy', reason } }],
+    failures: [],
+  })
+  isRepaired = true
+  await world.untilAllLed()
+  expect((await world.cluster.run(reader.named('tenants'))).spreads).toMatchObject([
+    { health: { state: 'fine' } },
+  ])
+})
+
+test('in a list, the report of unhealthy replicas counts once, and only while there is no planner', () => {
+  const report = led('tenants.spread.plan.failure-report', 'a', encodeFailureReport('no', 0, 'unhealthy'))
+  expect(folded([report], NO_WORK)).toMatchObject({
+    elections: [],
+    failures: [],
+    spreads: [{ name: 'tenants', health: { cause: 'unhealthy' } }],
+  })
+  expect(folded([report, ...listed], NO_WORK).spreads).toMatchObject([{ health: { cause: 'unled-keys' } }])
+})
+
+test('only a stopped spread can be dismissed, and that does not hide its next outage', async () => {
+  const world = new SpreadWorld(tenants(6))
+  const { backend } = world.cluster.process('operator')
+  const dismiss = () => world.cluster.run(dismissSpread(backend, 'tenants'))
+  const read = async () => {
+    const work = await world.cluster.run(new StoreReader(backend).named('tenants', { expectsSpread: true }))
+    return work.spreads.map(({ health }) => health.state)
+  }
+  for (let round = 0; round < 2; round++) {
+    const [replica] = await world.start(1)
+    expect([await dismiss(), await read()]).toEqual(['running', ['fine']])
+    await world.stop(replica!)
+    expect(await read()).toEqual(['overdue'])
+    expect([await dismiss(), await read()]).toEqual(['dismissed', ['paused']])
+  }
 })

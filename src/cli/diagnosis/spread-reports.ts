@@ -1,5 +1,6 @@
 /** Presents the hundreds of elections of a spread as one report, with each replica's share. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { reportedElection } from '../../contract/failure-names.ts'
 import { spreadElectionName, spreadOfElection } from '../../contract/spread-names.ts'
 import type { SpreadPart } from '../../contract/spread-names.ts'
 import { createElection } from '../../election/election.ts'
@@ -7,13 +8,22 @@ import { FINE, healthSamples } from '../../observability/health-state.ts'
 import type { Health } from '../../observability/health-state.ts'
 import { gauge } from '../../observability/prometheus-text.ts'
 import type { MetricFamily } from '../../observability/prometheus-text.ts'
+import { isDismissed } from '../../spread/dismissal.ts'
 import { decodePlan, isMember, SEAT_COUNT } from '../../spread/plan.ts'
 import { LOOK_AHEAD } from '../../spread/roster.ts'
 import { decodeSeat } from '../../spread/seat-report.ts'
 import type { KeyFailure } from '../../spread/seat-report.ts'
 import { SLOT_COUNT } from '../../spread/slots.ts'
+import { timeLimit } from '../../waiting/within.ts'
 import type { DeadLeaders } from './dead-leaders.ts'
-import { stuckIn, type ElectionFailure, type ListedElection } from './election-failures.ts'
+import {
+  failuresIn,
+  failuresNamed,
+  stuckIn,
+  type ElectionFailure,
+  type ListedElection,
+} from './election-failures.ts'
+import { ignoreRefusal } from './job-reports.ts'
 import { requestTimeoutOf } from './read-only-backend.ts'
 
 /** The numbers of keys come from the plan, so they are null while there is none. */
@@ -30,8 +40,8 @@ export interface SpreadReport {
 }
 
 export interface SpreadHealth extends Health {
-  /** Absent if the spread is fine. */
-  readonly cause?: 'broken-replica' | 'failing-keys' | 'no-plan' | 'unled-keys'
+  /** Absent if the spread is fine or dismissed. */
+  readonly cause?: 'broken-replica' | 'failing-keys' | 'no-plan' | 'unhealthy' | 'unled-keys'
 }
 
 export interface ReplicaReport {
@@ -54,17 +64,54 @@ export function foldSpreads<E extends ListedElection>(
   all: readonly E[],
 ): { readonly elections: readonly E[]; readonly spreads: readonly SpreadReport[] } {
   const leaders = new Map(all.map(({ name, state, leader }) => [name, state === 'unknown' ? null : leader]))
-  const names = new Set(all.flatMap(({ name }) => spreadOfElection(name) ?? []))
+  const spreadOf = (name: string) => spreadOfElection(reportedElection(name) ?? name)
+  const names = new Set(all.flatMap(({ name }) => spreadOf(name) ?? []))
+  const failures = failuresIn(all)
   return {
-    elections: all.filter(({ name }) => spreadOfElection(name) === undefined),
-    spreads: [...names].map((name) =>
-      spreadReport(name, (part) => leaders.get(spreadElectionName(name, part)) ?? null),
-    ),
+    elections: all.filter(({ name }) => spreadOf(name) === undefined),
+    spreads: [...names].map((name) => {
+      const report = spreadReport(name, (part) => leaders.get(spreadElectionName(name, part)) ?? null)
+      return explainedBy(failures, report) ?? report
+    }),
   }
 }
 
-/** Reads one spread election by election, which every backend can do. The list is empty if it has no planner. */
+/** Reads one spread election by election, which every backend can do. The list is empty if it has no replica. */
 export async function spreadsNamed(
+  backend: Backend<Guarantee>,
+  name: string,
+  deadLeaders: DeadLeaders,
+): Promise<readonly SpreadReport[]> {
+  const planned = await plannedSpread(backend, name, deadLeaders)
+  const [report = vanishedSpread(name)] = planned
+  if (report.planner !== null) return planned
+  const failures = await failuresNamed(backend, spreadElectionName(name, 'plan'), deadLeaders)
+  const explained = explainedBy(failures, report)
+  return explained === undefined ? planned : [explained]
+}
+
+/** The report of a spread that has no planner because its replicas are unhealthy. Undefined for any other. */
+function explainedBy(failures: readonly ElectionFailure[], report: SpreadReport): SpreadReport | undefined {
+  const failure = failures.find(({ election }) => election === spreadElectionName(report.name, 'plan'))
+  if (report.planner !== null || failure?.kind !== 'unhealthy') return undefined
+  const reason = `runs no keys, and the health check of ${failure.replica} fails: ${failure.error}`
+  return { ...report, health: { state: 'overdue', cause: 'unhealthy', reason } }
+}
+
+/** A spread without replicas counts as paused if an operator has dismissed it. */
+export async function withDismissal(
+  backend: Backend<Guarantee>,
+  report: SpreadReport,
+): Promise<SpreadReport> {
+  if (report.health.cause !== 'no-plan' || report.replicas.length > 0) return report
+  const signal = timeLimit(requestTimeoutOf(backend))
+  return (await isDismissed(backend, report.name, signal).catch(ignoreRefusal)) === true
+    ? { ...report, health: { state: 'paused', reason: 'was stopped on purpose' } }
+    : report
+}
+
+/** The list is empty if the store names no planner. */
+async function plannedSpread(
   backend: Backend<Guarantee>,
   name: string,
   deadLeaders: DeadLeaders,
@@ -173,6 +220,12 @@ function spreadHealth({
     : { state: 'overdue', cause: 'unled-keys', reason: `has no leader for ${unledKeys} of ${keys} keys` }
 }
 
+/** Why some keys have no replica. */
+export function whyUnled({ unledKeys, health }: SpreadReport): string {
+  if (health.state === 'paused') return 'dismissed'
+  return health.cause === 'unhealthy' ? 'unhealthy' : unledKeys === null ? 'no plan' : 'not led'
+}
+
 /** In percent of all keys. */
 export function shareOf(keys: number | null, { keys: total }: SpreadReport): number | null {
   return keys === null || total === null || total === 0 ? null : Math.round((100 * keys) / total)
@@ -192,7 +245,7 @@ export function spreadMetrics(spreads: readonly SpreadReport[]): readonly Metric
   return [
     gauge(
       'mandate_spread_health',
-      'Whether the spread is fine, failing or overdue, with 1 for the current state.',
+      'Whether the spread is fine, paused, failing or overdue, with 1 for the current state.',
       spreads.flatMap(({ name, health }) => healthSamples({ spread: name }, health)),
     ),
     gauge('mandate_spread_replica_keys', 'Keys of a spread that each replica leads.', byReplica('keys')),

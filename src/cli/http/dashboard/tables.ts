@@ -3,7 +3,7 @@ import { isWrong } from '../../../observability/health-state.ts'
 import type { PeerReport } from '../../diagnosis/cluster-report.ts'
 import { electionHealth } from '../../diagnosis/problems.ts'
 import { markOf } from '../../diagnosis/read-only-backend.ts'
-import { shareOf } from '../../diagnosis/spread-reports.ts'
+import { shareOf, whyUnled } from '../../diagnosis/spread-reports.ts'
 import type { ReplicaReport, SpreadReport } from '../../diagnosis/spread-reports.ts'
 import { badge, label, lines, relative, table, user, wholeDuration } from './cells.ts'
 import type { Cell } from './cells.ts'
@@ -39,8 +39,9 @@ export function spreadTable(spreads: readonly SpreadReport[]): Markup {
   })
 }
 
-function shareStatus({ replica, keys }: Share): Markup {
-  if (replica === undefined) return badge('bad', keys === null ? 'no plan' : 'not led')
+function shareStatus({ spread, replica, keys }: Share): Markup {
+  if (replica === undefined) return badge(isWrong(spread.health) ? 'bad' : 'quiet', whyUnled(spread))
+  if (spread.stuck?.some((work) => work.replica === replica.id) === true) return badge('bad', 'stuck')
   if (replica.failingKeys > 0) return badge('bad', `${replica.failingKeys} failing`)
   if (replica.steppedAside) return badge('bad', 'stepped aside')
   return keys === 0 ? badge('quiet', 'standing by') : badge('good', 'running')
@@ -75,7 +76,10 @@ export function electionTable(overview: Overview): Markup {
     'Lease left': ({ lease }) => wholeDuration(lease?.expiresInMs),
     Standbys: ({ waiting }) => user(waiting.join(', ')),
     Details: ({ leader, reason }) => {
-      const metadata = Object.entries(leader?.metadata ?? {}).map(([key, value]) => `${key}: ${value}`)
+      const metadata = Object.entries(leader?.metadata ?? {})
+        // The verdict already explains Mandate's report of stuck work.
+        .filter(([key]) => !key.startsWith('mandate.stuck'))
+        .map(([key, value]) => `${key}: ${value}`)
       return user(leader === null ? (reason ?? '') : metadata.join(', '))
     },
   })

@@ -1,0 +1,64 @@
+/** `mandate spread dismiss NAME`: says that a spread was stopped on purpose. */
+import type { Backend, Guarantee } from '../../contract/backend.ts'
+import { spreadElectionName } from '../../contract/spread-names.ts'
+import { createElection } from '../../election/election.ts'
+import { MandateError } from '../../errors.ts'
+import { hasMemo, writeMemo } from '../../jobs/store/memos.ts'
+import { DISMISSED } from '../../spread/dismissal.ts'
+import { version } from '../../version.ts'
+import { timeLimit } from '../../waiting/within.ts'
+import type { CommandContext } from '../config/command.ts'
+import { wantsJson } from '../config/config.ts'
+import { checkElectionName, formatName } from '../config/election-name.ts'
+import { openReader, requestTimeoutOf, silence } from '../diagnosis/read-only-backend.ts'
+import { exitCode, UsageError } from '../terminal/exit-codes.ts'
+import { print, printJson, printNotice } from '../terminal/streams.ts'
+
+export async function spread(context: CommandContext): Promise<number> {
+  const [action = '', name = ''] = context.operands
+  if (action !== 'dismiss') throw new UsageError(`unknown action '${action}': use dismiss`)
+  checkElectionName(name)
+  const backend = await openReader(context)
+  try {
+    const outcome = await dismissSpread(backend, name)
+    const subject = `spread '${formatName(name)}'`
+    if (wantsJson(context)) printJson('spread', version, { action, name, outcome })
+    if (outcome === 'running') {
+      printNotice(
+        `${subject} still has a replica. Stop its replicas first, or wait until their lease has expired`,
+      )
+      return exitCode.negative
+    }
+    if (!wantsJson(context)) print(`${subject} counts as stopped on purpose, until a replica starts again`)
+    return exitCode.done
+  } finally {
+    await backend.close()
+  }
+}
+
+/** It holds the plan's election meanwhile, so a replica that starts at the same moment finds the dismissal. */
+export async function dismissSpread(
+  backend: Backend<Guarantee>,
+  name: string,
+): Promise<'dismissed' | 'running'> {
+  if (!hasMemo(backend) || backend.capabilities.guarantee === 'advisory')
+    throw new MandateError('UNSUPPORTED', 'this backend cannot store a dismissal', { feature: 'memo' })
+  const plan = spreadElectionName(name, 'plan')
+  // The command may run on the same host as a replica, so it must not take that replica's default id.
+  const candidate = { id: `operator-${backend.env.random.id()}` }
+  const election = createElection({ name: plan, backend: backend as Backend, candidate, logger: false })
+  // After a loss of data, a winner waits one lease.
+  const limitMs = requestTimeoutOf(backend) + 2 * backend.timing.leaseMs
+  const signal = timeLimit(limitMs)
+  try {
+    const bid = await election.tryCampaign({ signal })
+    if (!bid.won) return 'running'
+    const from = await backend.memo.read(plan, { signal })
+    await writeMemo(backend, plan, { from, to: DISMISSED, token: bid.leadership.token }, signal)
+    return 'dismissed'
+  } catch (error) {
+    throw silence(error, limitMs)
+  } finally {
+    await election.close()
+  }
+}
