@@ -4,6 +4,8 @@ import type { Parsed } from '../../input/values.ts'
 
 /** Long enough for a command to stop within its grace period, and for a session to move to another peer. */
 export const defaultWaitMs = 10_000
+/** A forced handover takes up to a lease, and only the leader knows how long its lease is. */
+export const forcedWaitMs = 120_000
 /** Enough for a replica to see a request, and for cancelled work to use up its lease. */
 const JOB_WAIT_MS = 30_000
 const STATUS_WAIT_MS = 120_000
@@ -25,7 +27,7 @@ export const operatorSettings = {
   },
   force: {
     flag: '--force',
-    help: 'hand over even if the work has not stopped a lease after it was told to, so it may overlap with its successor',
+    help: 'hand over even if the work has not stopped a lease after it was told to, so it may overlap with its successor; raises the default of --wait to 2m',
     variable: null,
     ...toggle,
   },
