@@ -86,7 +86,7 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     expect(await mandate.ended).toBe(125)
     expect(pids.filter(isRunning)).toEqual([])
     expect(mandate.events().at(-1)).toMatchObject({ reason: 'mandate', exitCode: 125 })
-    expect(String(mandate.events().at(-1)?.['msg'])).toContain('the guard died 4 times')
+    expect(String(mandate.events().at(-1)?.['msg'])).toContain('the warden died 4 times')
   })
 
   test('if stderr has no reader any more, the command continues, and its code passes through', async ({

@@ -10,9 +10,15 @@ const RUNS_AGAIN = 'for a cron job, add --once-per, and for a worker, --restart 
 
 describe('the hints of run', { concurrent: true }, () => {
   test('a command that exits with 0 at once may be a daemon, a cron job or a worker', async ({ stage }) => {
-    const result = await stage.finish(run('--', 'sh', '-c', 'sleep 60 &'))
+    const result = await stage.finish(run('--', 'sh', '-c', 'sleep 0.1 &'))
     expect(result.code).toBe(0)
     expect([times(result, FOREGROUND), times(result, RUNS_AGAIN)]).toEqual([1, 1])
+  })
+
+  test('a daemon that stays in the group fails the run after a lease', async ({ stage }) => {
+    const result = await stage.finish(run('--lease', '6s', '--', 'sh', '-c', 'sleep 600 &'))
+    expect(result.code, result.stderr).toBe(1)
+    expect(result.lastLine).toMatch(/did not end within 6s: sleep .* keep a daemon in the foreground/)
   })
 
   test('a command that has run for ten seconds is not taken for a daemon', async ({ stage }) => {

@@ -75,6 +75,14 @@ describe('during a stop that outlasts the lease', { concurrent: true }, () => {
     expect(first.events('guard')).toMatchObject([{ msg: expect.stringContaining('forced the handover') }])
   })
 
+  test('`resign --force` waits out a lease that is longer than the usual --wait', async ({ stage }) => {
+    const cluster = await Cluster.plan(stage, '?timing=calm')
+    const runs = peerIds.map((id) => cluster.run(id, '--lease', '12s', '--', node, job, 'stubborn'))
+    await leading(runs)
+    const { code, stderr } = await cluster.ask('resign', 'job', '--force')
+    expect(code, stderr).toBe(0)
+  })
+
   test('the command is killed if the lease can no longer be renewed', async ({ stage }) => {
     const { runs, first, command } = await longStop(stage)
     for (const other of runs) if (other !== first) other.kill('SIGSTOP')
@@ -141,6 +149,7 @@ describe.runIf(process.platform === 'linux')('with a script', { concurrent: true
 
   /** Delays the signal for the command's children, so that it cannot be what has ended them. */
   const late = ['--stop-timeout', '1h']
+  const wholeGroup = [...late, '--signal-group-after', '0s']
 
   async function stopping(
     stage: Stage,
@@ -166,9 +175,18 @@ describe.runIf(process.platform === 'linux')('with a script', { concurrent: true
     ['bash', `trap 'exit 3' TERM; ${worker}; echo next`],
     ['bash', `trap 'sleep 0.5; exit 3' TERM; ${worker} & wait`],
   ] as const)(
-    'a worker under `timeout` is asked to stop at the start: %s -c %s',
+    'a worker under `timeout` is asked to stop with the group: %s -c %s',
     async ([shell, script], { stage }) => {
-      const run = await stopping(stage, shell, script, late)
+      const run = await stopping(stage, shell, script, wholeGroup)
+      await run.ended
+      expect(run.stdout).toMatch(/^ready\nasked\n/)
+    },
+  )
+
+  test.for([`${worker}; echo next`, `trap 'exit 3' TERM; ${worker}; echo next`])(
+    'a stop that begins with the command alone reaches a `timeout` too: %s',
+    async (script, { stage }) => {
+      const run = await stopping(stage, 'sh', script, late)
       await run.ended
       expect(run.stdout).toMatch(/^ready\nasked\n/)
     },
@@ -178,7 +196,7 @@ describe.runIf(process.platform === 'linux')('with a script', { concurrent: true
     `trap 'sleep 1; echo cleaned; kill $!; wait; exit' TERM; ${worker} & wait`,
     `trap '' TERM; ${worker} & sleep 3; echo cleaned; kill $!; wait`,
   ])('a script may clean up before it stops its `timeout`: %s', async (script, { stage }) => {
-    const run = await stopping(stage, 'sh', script, late)
+    const run = await stopping(stage, 'sh', script, wholeGroup)
     await run.ended
     expect(run.stdout).toMatch(/^ready\ncleaned\nasked\n/)
   })

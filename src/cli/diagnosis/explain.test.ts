@@ -51,7 +51,7 @@ test('SQL statements keep their line breaks, so that they can be copied', () => 
 })
 
 test('a failure of the machine is not called a bug', () => {
-  const slow = new MandateError('INTERNAL', 'The guard process did not start within 10 s.', {
+  const slow = new MandateError('INTERNAL', 'The warden process did not start within 10 s.', {
     reason: 'guard',
   })
   expect(explain(slow)).toMatch(/ {2}fix: if the lines above show a problem with this machine, fix it/)

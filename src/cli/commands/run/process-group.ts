@@ -2,9 +2,12 @@
  * Operations on a process group, whose id is the pid of its first leader. The kernel does not reuse that id while the
  * group has a member, so it is safe to signal the group until it has ended, but not afterwards.
  */
+import { execFile } from 'node:child_process'
 import { readdirSync } from 'node:fs'
+import { basename } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { statOf } from './process-search.ts'
+import { promisify } from 'node:util'
+import { factsOf, statOf, type ProcessFacts } from './process-search.ts'
 import { orUndefined } from '../../../system/or-undefined.ts'
 
 type Delivery = 'sent' | 'gone' | 'denied'
@@ -43,6 +46,34 @@ export function unkillableMember(pgid: number): number | undefined {
   return orUndefined(allPids)?.find((pid) => send(pid, 0) === 'denied' && isLiveMember(pid, pgid))
 }
 
+export type Member = Pick<ProcessFacts, 'pid' | 'name' | 'parent' | 'group'>
+
+/**
+ * Lists the running members of a group whose leader also leads a session. On Linux it includes the other groups of that
+ * session, such as a `timeout`'s, since those have not detached either.
+ */
+export async function membersOf(pgid: number): Promise<readonly Member[]> {
+  if (process.platform !== 'linux') return membersByPs(pgid).catch(() => [])
+  return allPids()
+    .filter((pid) => isLiveIn('session', pid, pgid))
+    .flatMap((pid) => factsOf(pid) ?? [])
+}
+
+/** For systems without /proc. */
+export async function membersByPs(pgid: number): Promise<readonly Member[]> {
+  const columns = ['pid=', 'ppid=', 'pgid=', 'stat=', 'comm='].flatMap((column) => ['-o', column])
+  const { stdout } = await promisify(execFile)('/bin/ps', ['-A', ...columns])
+  return stdout.split('\n').flatMap((line) => {
+    const [pid, parent, group, state, ...path] = line.trim().split(/\s+/)
+    if (Number(group) !== pgid || state?.startsWith('Z') === true) return []
+    return { pid: Number(pid), parent: Number(parent), group: pgid, name: basename(path.join(' ')) }
+  })
+}
+
+export function isStillRunning({ pid, group }: Member): boolean {
+  return process.platform === 'linux' ? isLiveMember(pid, group) : send(pid, 0) !== 'gone'
+}
+
 const allPids = (): readonly number[] => readdirSync('/proc').map(Number).filter(Number.isInteger)
 
 function hasOnlyZombies(pgid: number): boolean {
@@ -51,9 +82,13 @@ function hasOnlyZombies(pgid: number): boolean {
 }
 
 export function isLiveMember(pid: number, pgid: number): boolean {
+  return isLiveIn('group', pid, pgid)
+}
+
+function isLiveIn(what: 'group' | 'session', pid: number, id: number): boolean {
   try {
-    const [state, , group] = statOf(pid)
-    return Number(group) === pgid && state !== 'Z' && state !== 'X'
+    const [state, , group, session] = statOf(pid)
+    return Number({ group, session }[what]) === id && state !== 'Z' && state !== 'X'
   } catch {
     return false
   }

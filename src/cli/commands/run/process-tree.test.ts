@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
+import { membersByPs, membersOf } from './process-group.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
 
 const mine = {
@@ -135,6 +136,13 @@ onLinux.each([
   tree.kill()
   await tree.gone()
   expect(await stray.ended).toBe('SIGKILL')
+})
+
+onLinux('ps lists the same members of a group as /proc', async () => {
+  const { pid } = await start(mine)
+  const members = [{ pid, parent: process.pid, group: pid, name: 'sleep' }]
+  expect(await membersByPs(pid)).toEqual(members)
+  expect(await membersOf(pid)).toMatchObject(members)
 })
 
 test('unmarked() removes the variables of an outer run', () => {

@@ -26,7 +26,7 @@ const TOO_LATE = `did not start within ${START_MAX_MS / 1000} s: this machine ha
 
 function wardenFailure(reason: string): MandateError {
   const hint = isProcessLimit(reason) ? `; ${AT_LIMIT}` : ''
-  return new MandateError('INTERNAL', `The guard process ${reason}${hint}.`, { reason: 'guard' })
+  return new MandateError('INTERNAL', `The warden process ${reason}${hint}.`, { reason: 'guard' })
 }
 
 export class WardenLink {
