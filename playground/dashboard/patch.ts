@@ -14,13 +14,20 @@ export function patch(old: Node, fresh: Node): void {
     if (name !== 'open' && !fresh.hasAttribute(name)) old.removeAttribute(name)
   for (const { name, value } of fresh.attributes)
     if (old.getAttribute(name) !== value) old.setAttribute(name, value)
-  const [olds, freshes] = [[...old.childNodes], [...fresh.childNodes]]
+  patchChildren(old, [...fresh.childNodes])
+}
+
+/** A node with a `data-key` never turns into another, or the focused Copy button would copy another problem's command. */
+function patchChildren(old: Element, freshes: readonly ChildNode[]): void {
+  const keyOf = (node: Node) => (node instanceof HTMLElement ? node.dataset['key'] : undefined)
+  const keys = new Set(freshes.map(keyOf))
+  for (const gone of [...old.childNodes].filter((child) => !keys.has(keyOf(child)))) gone.remove()
   for (const [at, child] of freshes.entries()) {
-    const counterpart = olds[at]
-    if (counterpart === undefined) old.append(child)
-    else patch(counterpart, child)
+    const counterpart = old.childNodes[at] ?? null
+    if (counterpart !== null && keyOf(counterpart) === keyOf(child)) patch(counterpart, child)
+    else old.insertBefore(child, counterpart)
   }
-  for (const extra of olds.slice(freshes.length)) extra.remove()
+  for (const extra of [...old.childNodes].slice(freshes.length)) extra.remove()
 }
 
 /** Replaces only what differs, such as the duration before an error, so that a selection of the rest survives. */

@@ -97,7 +97,7 @@ export const pushSteps = [
   {
     name: 'processes',
     tests: longTests((path) => !isSimulated(path) && !isUpgrade(path) && serverOf(path) === undefined),
-    packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'openssl', 'prometheus'],
+    packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'nginx', 'openssl', 'prometheus'],
   },
   ...Object.entries(STORES).map(([name, { servers, packages = [] }]) => ({
     name,

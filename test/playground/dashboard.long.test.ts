@@ -9,6 +9,7 @@ import { createElection } from '../../src/index.ts'
 import { Cluster, peerIds } from '../cli/cluster.ts'
 import { Stage, until } from '../cli/processes.ts'
 import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
+import { startNginx } from './nginx.ts'
 import { launchBrowser, problemsOf } from './browser.ts'
 
 const stage = new Stage()
@@ -164,4 +165,50 @@ test('a selection survives a change of the verdict, and every problem has a comm
   await page.getByRole('heading', { name: /^8 problems/ }).waitFor()
   expect(await page.title()).toContain('a of blog failed')
   expect(await page.locator('details[open] li').count()).toBe(2)
+  expect(await page.locator(':focus').getAttribute('aria-label')).toMatch(
+    /^Copy mandate job dismiss shop 'two/,
+  )
+})
+
+test("a proxy's own page is no answer, although its status is 200", async () => {
+  const { url, page } = await observed('proxy')
+  const nginx = await startNginx(join(stage.folder, 'nginx'), url)
+  onTestFinished(nginx.stop)
+  await page.goto(`${nginx.url}/ui`)
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+  nginx.setMaintenance(true)
+  await page.getByRole('heading', { name: /^No answer/ }).waitFor()
+  for (let polls = 0; polls < 3; polls++) {
+    const response = await page.waitForResponse(`${nginx.url}/ui`)
+    expect([response.status(), await response.text()]).toEqual([200, expect.stringContaining('Back soon')])
+    expect(await page.innerText('h1')).toMatch(/^No answer/)
+  }
+  expect(await page.title()).toBe('No answer from Mandate')
+  nginx.setMaintenance(false)
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+})
+
+test('the advice to force a handover ends with the leadership that it was about', async () => {
+  const [reader, operator] = ['the-token-of-another-reader', 'the-token-of-another-operator']
+  for (const token of [reader, operator]) writeFileSync(join(stage.folder, token), token)
+  const { backend, url, page } = await observed(
+    'advice',
+    '--http-token-file',
+    reader,
+    '--http-operator-token-file',
+    operator,
+  )
+  const election = createElection({ name: 'billing', backend, leaseMs: 30_000, candidate: { id: 'web-1' } })
+  const leadership = await election.campaign({ onHandoverRequest: () => undefined })
+  await page.goto(url)
+  await signIn(page, operator)
+  await page.getByLabel('Next leader').fill('mail ')
+  await page.getByRole('button', { name: 'Transfer from web-1 to mail' }).waitFor()
+  expect(await page.getByLabel('Next leader').inputValue()).toBe('mail ')
+  await page.getByLabel('Next leader').clear()
+  await page.getByRole('button', { name: 'Ask web-1 to resign' }).click()
+  await page.getByText('--force').waitFor()
+  await leadership.resign()
+  await election.campaign()
+  await page.getByText('--force').waitFor({ state: 'detached' })
 })

@@ -27,7 +27,7 @@ export function table<T>(title: string, items: readonly T[], columns: Columns<T>
   return markup`<section><h2>${title}</h2>
 <table><thead><tr>${used.map(({ heading }) => markup`<th scope="col">${heading}</th>`)}</tr></thead>
 <tbody>${shown.map((_, row) => markup`<tr>${rowAt(row)}</tr>`)}</tbody></table>
-${more > 0 ? markup`<p class="more">and ${more} more, which <code>mandate status</code> lists</p>` : ''}</section>`
+${more > 0 ? markup`<p class="more">and ${more} more, which <code>mandate status --json</code> lists</p>` : ''}</section>`
 }
 
 /** Text of users. It cannot change the direction of the text around it. */

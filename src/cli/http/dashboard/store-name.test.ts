@@ -18,3 +18,12 @@ test('a command finds the configuration file from any folder', () => {
   const input = { flags: { config: 'mandate.yml' }, env: {}, cwd: '/srv' }
   expect(namedStore({ type: 'memory' }, input).flags).toEqual(['--config', '/srv/mandate.yml'])
 })
+
+test.each([
+  ['raft://a@a:7401?secret-file=raft/secret', 'raft://a@a:7401?secret-file=/my%20app/raft/secret'],
+  ['etcd://a?tls-ca=../ca.pem&tls-key=/etc/key', 'etcd://a?tls-ca=/ca.pem&tls-key=/etc/key'],
+  ['postgres://db/shop?sslrootcert=system&prefix=a', 'postgres://db/shop?sslrootcert=system&prefix=a'],
+])('a command finds the files of %s from any folder', (backend, absolute) => {
+  const input = { flags: { backend }, env: {}, cwd: '/my app' }
+  expect(namedStore({ type: 'memory' }, input).flags).toEqual(['--backend', absolute])
+})

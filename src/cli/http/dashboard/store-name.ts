@@ -1,5 +1,5 @@
 /** Tells the reader of the dashboard which store it shows. */
-import { resolve } from 'node:path'
+import { isAbsolute, resolve } from 'node:path'
 import { printableUrl } from '../../../input/database-url.ts'
 import { hideSecrets } from '../../../input/secrets.ts'
 import { isEmbedded } from '../../../url/description.ts'
@@ -19,6 +19,10 @@ const PLACES = new Set(
   'module address endpoints servers discover cluster datacenter context namespace chroot prefix'.split(' '),
 )
 
+/** The keys of a URL that name a file. `sslrootcert=system` names none. */
+const FILE_IN_URL =
+  /([?&](?:secret-file|(?:tls|ssl)[-_]?(?:ca|rootcert|cert|key))=)(?!system(?:&|$))([^&#]+)/gi
+
 export function namedStore(description: BackendDescription, input: ConfigInput): NamedStore {
   const peers = isEmbedded(description) ? Object.values(description.peers) : []
   const start = 'url' in description ? printableUrl(description.url) : [description.type, ...peers].join(' ')
@@ -27,7 +31,15 @@ export function namedStore(description: BackendDescription, input: ConfigInput):
   )
   // The reader's shell is in another folder than this process.
   const flags = storeFlags(input).map((word, at, all) =>
-    all[at - 1] === '--config' ? resolve(input.cwd, word) : word,
+    all[at - 1] === '--config' ? resolve(input.cwd, word) : withAbsolutePaths(word, input.cwd),
   )
   return { name: [start, ...places].join(', '), flags }
+}
+
+/** The file's own name is already encoded. */
+function withAbsolutePaths(url: string, cwd: string): string {
+  const folder = cwd.replaceAll(/[%&#+ ]/g, encodeURIComponent)
+  return url.replaceAll(FILE_IN_URL, (whole, key: string, path: string) =>
+    isAbsolute(path.replace(/^%2f/i, '/')) ? whole : key + resolve(folder, path),
+  )
 }

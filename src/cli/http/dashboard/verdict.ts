@@ -65,7 +65,7 @@ function problemItem(problem: Problem): Markup {
         : markup` <span class="command"><code>${command}</code><button aria-label="Copy ${command}">Copy</button></span>`
     return markup`<p class="advice">${sentence(advice)}${toRun}</p>`
   })
-  return markup`<li><p>${sentence(problem.description)}</p>${remedies}</li>`
+  return markup`<li data-key="${printable(problem.command ?? problem.headline)}"><p>${sentence(problem.description)}</p>${remedies}</li>`
 }
 
 /** Keeps a number on one line with its unit. */
