@@ -1,0 +1,77 @@
+import { expect, test } from 'vitest'
+import { emptyRecord, withEnd, withStart, type RunEnd } from '../../jobs/format/record.ts'
+import { jobHealth } from '../../jobs/operations/health.ts'
+import { listedRecordOf } from '../../jobs/operations/public-record.ts'
+import { paletteFor } from '../terminal/colour.ts'
+import type { JobReport } from './job-reports.ts'
+import { problemsIn } from './problems.ts'
+import { statusText, type StatusFindings } from './status-text.ts'
+import { NO_WORK } from './store-reader.ts'
+
+const NOW_MS = 3_600_000
+
+function job(name: string, end: Omit<RunEnd, 'endedAt'>): JobReport {
+  const started = withStart(emptyRecord(name), { tick: 0, replica: 'web-1', token: '1', startedAt: 0 })
+  const record = listedRecordOf({ ...withEnd(started, { ...end, endedAt: 0 }), nextTick: 24 * NOW_MS }, [])
+  return { ...record, name: 'shop', isCommand: false, health: jobHealth(record, NOW_MS) }
+}
+
+function jobs(prefix: string, length: number, end: Omit<RunEnd, 'endedAt'>): JobReport[] {
+  return Array.from({ length }, (_, n) => job(`${prefix}-${n}`, end))
+}
+
+function textOf(more: Partial<StatusFindings>): string {
+  const findings: StatusFindings = {
+    ...NO_WORK,
+    at: NOW_MS,
+    name: 'shop',
+    canList: true,
+    cluster: null,
+    elections: [],
+    backend: { type: 'postgres', guarantee: 'linearizable', tokenSource: '', reachable: true, problem: null },
+    ...more,
+  }
+  return statusText(findings, problemsIn(findings), paletteFor(1, { NO_COLOR: '1' }))
+}
+
+test('a few healthy jobs are listed, and many are counted', () => {
+  expect(textOf({ jobs: jobs('digest', 20, { outcome: 'succeeded' }) })).toContain('digest-19')
+  expect(textOf({ jobs: jobs('digest', 200, { outcome: 'succeeded' }) })).toBe(
+    'backend: postgres, answers\nno problems\n\n200 jobs (200 fine): --json lists them',
+  )
+})
+
+test('equal errors are described once, and hide no other', () => {
+  const text = textOf({
+    jobs: [
+      ...jobs('digest', 200, { outcome: 'succeeded' }),
+      ...jobs('sync', 25, { outcome: 'failed', error: '429' }),
+      job('zones', { outcome: 'failed', error: 'no paper' }),
+    ],
+  })
+  expect(text.match(/^(!|  The same).*/gm)).toEqual([
+    "! Job 'sync-0' failed 60 min ago on web-1: 429",
+    "  The same goes for 24 more jobs: 'sync-1', 'sync-2', 'sync-3', 'sync-4', 'sync-5', …",
+    "! Job 'zones' failed 60 min ago on web-1: no paper",
+  ])
+  expect(text).toContain('216 more jobs (16 failing, 200 fine): --json lists them')
+  expect(text.split('\n').length).toBeLessThan(30)
+})
+
+test('jobs with the same error are kept apart if only some will be retried', () => {
+  const failed = { outcome: 'failed', error: '429' } as const
+  const retried = [1, 60].map((seconds) =>
+    job(`in-${seconds}`, { ...failed, retryAt: NOW_MS + 1000 * seconds }),
+  )
+  expect(textOf({ jobs: [...retried, job('given-up', failed)] }).match(/^! Job '.*?'/gm)).toEqual([
+    "! Job 'in-1'",
+    "! Job 'given-up'",
+  ])
+})
+
+test('a full list is a problem, although every listed job is fine', () => {
+  const fullLists = [{ name: 'shop', omitted: 'digest-9' }]
+  expect(textOf({ jobs: jobs('digest', 3, { outcome: 'succeeded' }), fullLists })).toMatch(
+    /^! The list of the jobs of 'shop' has overflowed.*'digest-9'$/m,
+  )
+})
