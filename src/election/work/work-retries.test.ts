@@ -1,6 +1,7 @@
+import { runInNewContext } from 'node:vm'
 import { expect, it } from 'vitest'
 import { WorkReturned } from './endless.ts'
-import { afterRun, NO_RETRIES, type EndedRun } from './work-retries.ts'
+import { afterRun, NO_RETRIES, saysStop, type EndedRun, type Verdict } from './work-retries.ts'
 
 const RUNS = {
   throws: { ranMs: 59_999, hasFailed: true, error: new Error('refused') },
@@ -36,4 +37,9 @@ it('does not report an error again because the leadership was lost in between', 
   const runs = [RUNS.throws, RUNS['is interrupted'], RUNS.throws]
   const retries = runs.reduce((before, run) => afterRun(before, run, true), NO_RETRIES)
   expect(retries).toMatchObject({ attempt: 1, isNew: false })
+})
+
+it("awaits onError's promise from another realm, as under Jest", async () => {
+  const answer = runInNewContext('Promise.resolve("stop")') as Promise<Verdict>
+  expect(await saysStop(answer, new AbortController().signal, () => undefined)).toBe(true)
 })

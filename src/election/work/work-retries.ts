@@ -66,7 +66,7 @@ export async function saysStop(
   stop: AbortSignal,
   advise: (advice: string) => void,
 ): Promise<boolean> {
-  const verdict = answer instanceof Object ? await orAborted(Promise.resolve(answer), stop) : answer
+  const verdict = typeof answer === 'object' ? await orAborted(Promise.resolve(answer), stop) : answer
   // A callback that only logs may return anything, but a string was probably meant as a verdict.
   if (typeof verdict === 'string' && !['retry', 'stop'].includes(verdict))
     advise(`onError returned ${formatValue(verdict)}, so the work runs again: return 'stop' or 'retry'`)
