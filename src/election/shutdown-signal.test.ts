@@ -1,4 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { createJobs } from '../jobs/index.ts'
+import { createSpread } from '../spread/index.ts'
+import { testCluster } from '../testing/test-cluster.ts'
+import { deferred } from '../waiting/deferred.ts'
+import { createElection, type Backend } from '../index.ts'
 import { shutdownSignal } from './shutdown-signal.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
@@ -11,6 +16,7 @@ function alone(): void {
 
 afterEach(() => {
   vi.unstubAllEnvs()
+  vi.useRealTimers()
   for (const [signal, listeners] of before) {
     process.removeAllListeners(signal)
     for (const listener of listeners) process.on(signal, listener)
@@ -58,5 +64,44 @@ describe('shutdownSignal()', () => {
     shutdownSignal()
     process.emit('SIGTERM', 'SIGTERM')
     expect(process.listenerCount('SIGTERM')).toBe(0)
+  })
+})
+
+describe('a process that outlives its shutdown', () => {
+  type Options = { name: string; backend: Backend; logger: Pick<Console, 'info' | 'warn' | 'error'> }
+  type Use = (options: Options, signal: AbortSignal, work: () => Promise<void>) => unknown
+
+  it.each<[string, Use]>([
+    ['lead()', (options, signal, work) => createElection(options).lead(work, { signal })],
+    ['start()', (options, signal, work) => createElection(options).start({ onElected: work, signal })],
+    ['jobs', (options, signal, work) => createJobs({ ...options, signal }).every('report', 86_400_000, work)],
+    [
+      'a spread',
+      (options, signal, work) => {
+        const spread = createSpread(options)
+        spread.setKeys(['acme'])
+        return spread.lead(work, { signal })
+      },
+    ],
+  ])('is told why once, after the work of %s has stopped', async (_, use) => {
+    alone()
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
+    const cluster = testCluster()
+    const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() }
+    const explanations = (): unknown[] =>
+      logger.warn.mock.calls.filter((call) => /shutdownSignal/.test(String(call)))
+    const [begun, ended] = [deferred<void>(), deferred<void>()]
+    const work = (): Promise<void> => (begun.resolve(), ended.promise)
+    use({ name: 'shop', backend: cluster.process('a').backend, logger }, shutdownSignal(), work)
+    await cluster.run(begun.promise)
+    process.emit('SIGTERM', 'SIGTERM')
+    await cluster.advance(100)
+    vi.advanceTimersByTime(60_000)
+    expect(explanations()).toEqual([])
+    ended.resolve()
+    await cluster.advance(100)
+    vi.advanceTimersByTime(60_000)
+    expect(explanations()).toHaveLength(1)
+    expect(String(explanations()[0])).toContain('has stopped after SIGTERM, but the process goes on because')
   })
 })

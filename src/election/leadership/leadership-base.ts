@@ -12,8 +12,9 @@ import { checkCandidateId } from '../../contract/backend.ts'
 import { isFailureElection } from '../../contract/failure-names.ts'
 import { releaseOf } from '../../contract/spread-names.ts'
 import { signalIn } from '../../waiting/call-signal.ts'
-import { isInsideWork } from '../../waiting/inside-work.ts'
+import { UserWork } from '../../waiting/inside-work.ts'
 import { pause } from '../../waiting/pause.ts'
+import { answerWithin } from '../../waiting/within.ts'
 import type {
   Cancellable,
   Candidacy,
@@ -79,7 +80,8 @@ export interface LeadershipBase {
   /**
    * Hands over to the candidate with the id `to`. `signal` aborts first, so the two leaderships never overlap. If that
    * candidate does not wait in the election, the answer is `refused`, and the leadership is released as by `resign()`.
-   * The handover waits until the work has stopped, so a call from inside the work resolves early, with `unknown`.
+   * The handover waits until the work has stopped, and goes ahead even if the call has resolved with `unknown` before
+   * that: at once inside the work, and otherwise after a lease.
    * @throws UNSUPPORTED, INVALID_OPTIONS
    */
   transfer(to: string, o?: Cancellable): Promise<'done' | 'refused' | 'unknown'>
@@ -195,7 +197,27 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   /** Waits for the work once it has been told to stop, and knows how urgent that is. */
   get workStop(): WorkStop {
-    return (this.#stop ??= new WorkStop(this.#win.settings, (added) => this.#addToMetadata(added)))
+    return (this.#stop ??= new WorkStop(this.#win.settings, {
+      isLeased: () => this.leasedMs > 0,
+      publish: (added) => this.#addToMetadata(added),
+    }))
+  }
+
+  /** The user's work under this leadership, once `beginWork()` was called. */
+  get userWork(): UserWork | undefined {
+    return this[notice].work
+  }
+
+  /** Prepares for the user's work, for which `close()` of each of the `owners` waits. The caller runs it and ends it. */
+  beginWork(owners: readonly object[], onUncaught?: () => void): UserWork {
+    return (this[notice].work = new UserWork({
+      owners,
+      leaseMs: this.#win.settings.leaseMs,
+      onUncaught: () => {
+        this.workStop.noteUncaught()
+        onUncaught?.()
+      },
+    }))
   }
 
   /** How long no successor can start, in ms. Unlike `remainingMs()`, it does not drop to 0 while the work stops. */
@@ -256,9 +278,17 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     }
     return new Promise((answer) => {
       this.#successor = { to, o: { signal }, answer }
-      if (isInsideWork(this)) answer('unknown')
+      void this.#isHeldUpByWork().then((isHeldUp) => isHeldUp && answer('unknown'))
       this.end('transferred')
     })
+  }
+
+  /** Whether the work delays a transfer for too long. It may be awaiting the transfer, even if the stack does not show it. */
+  async #isHeldUpByWork(): Promise<boolean> {
+    if (this.#drained === undefined) return false
+    if (this.userWork?.isCurrent === true) return true
+    const { env, leaseMs } = this.#win.settings
+    return (await answerWithin(this.#drained, true, { clock: env.clock, ms: leaseMs })) === true
   }
 
   readonly proclaim = async (

@@ -1,9 +1,12 @@
 import type { LossReason } from '../../contract/backend.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
 import { inCurrentContext } from '../../waiting/async-context.ts'
+import type { UserWork } from '../../waiting/inside-work.ts'
 
 /** The signals and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
 export class LossNotice {
+  /** The work to which the listeners of the signals belong. */
+  work: UserWork | undefined
   readonly #signal = new ReaderSignal()
   readonly #leaseSignal = new ReaderSignal()
   readonly #lost: Promise<LossReason>
@@ -50,7 +53,7 @@ export class LossNotice {
   announce(reason: LossReason, error: () => unknown): void {
     this.#isAnnounced = true
     try {
-      this.#signal.abort(error)
+      this.#signal.abort(error, this.work)
     } finally {
       this.#resolve(reason)
     }
@@ -58,22 +61,23 @@ export class LossNotice {
 
   /** Aborts `leaseSignal`. Only the first call counts. */
   announceLeaseEnd(error: () => unknown): void {
-    this.#leaseSignal.abort(error)
+    this.#leaseSignal.abort(error, this.work)
   }
 }
 
 /** Aborts in the async context of its first reader, which is the code that adds the listeners. */
 class ReaderSignal {
   readonly #late = new LateSignal()
-  #abort: ((error: () => unknown) => void) | undefined
+  #asReader: ((abort: () => void) => void) | undefined
 
   get signal(): AbortSignal {
-    this.#abort ??= inCurrentContext((error) => this.#late.abort(error))
+    this.#asReader ??= inCurrentContext((abort) => abort())
     return this.#late.signal
   }
 
-  abort(error: () => unknown): void {
-    if (this.#abort === undefined) this.#late.abort(error)
-    else this.#abort(error)
+  abort(error: () => unknown, work: UserWork | undefined): void {
+    const abort = (): void => this.#late.abort(error)
+    if (this.#asReader === undefined) abort()
+    else this.#asReader(work === undefined ? abort : () => work.runListeners(abort))
   }
 }

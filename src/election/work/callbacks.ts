@@ -50,7 +50,10 @@ export function workOf<G extends Guarantee>(
     env.report({ during: `${callback} of election '${leadership.electionName}'`, error, fromCallback: true })
   }
   return async (leadership) => {
-    const ending = leadership.lost.then(onLost).catch((error: unknown) => report('onLost', leadership, error))
+    // `onElected` may still be pending, in which case the stack does not lead from `onLost` to the work.
+    const ending = leadership.lost
+      .then((reason) => leadership.userWork?.runPart(() => onLost?.(reason)))
+      .catch((error: unknown) => report('onLost', leadership, error))
     try {
       await elected?.(leadership as unknown as LeadershipOf<G>)
     } catch (error) {

@@ -1,7 +1,6 @@
 /** Runs work under one leadership, for `lead()`, `tryLead()` and `start()`. */
 import type { BackendEnv } from '../../contract/backend.ts'
 import { isError, isMandateError, MandateError } from '../../errors.ts'
-import { runAsWork } from '../../waiting/inside-work.ts'
 import { WorkReturned } from './endless.ts'
 import type { HeldLeadershipBase } from '../leadership/leadership-base.ts'
 
@@ -77,6 +76,7 @@ export async function leadOnce<T>(
     plan.stop.removeEventListener('abort', stop)
     drained()
     await leadership.release()
+    leadership.userWork?.end()
   }
 }
 
@@ -96,16 +96,22 @@ async function drain(
     if (result.is === 'error' && !isRepeated && !isAbort(result.error, leadership.signal))
       env.report({ during, error: result.error })
   })
-  const timeout = await (isOwnWork === true ? stopped : leadership.workStop.wait(stopped, { drainMs }))
+  const work = leadership.userWork
+  const timeout = await (isOwnWork === true ? stopped : leadership.workStop.wait(stopped, { drainMs, work }))
   if (timeout !== undefined) env.report({ during, error: timeout })
   return finished
 }
 
 /** Runs the work. Never rejects. */
-function settle<T>({ work, owners }: WorkPlan<T>, leadership: HeldLeadershipBase): Promise<Finished<T>> {
+function settle<T>(
+  { work, owners, isOwnWork }: WorkPlan<T>,
+  leadership: HeldLeadershipBase,
+): Promise<Finished<T>> {
   const { notice } = leadership
   notice.forgetReaders()
-  return runAsWork(owners.concat(leadership), () => work(leadership)).then(
+  const call = (): T | PromiseLike<T> => work(leadership)
+  const working = isOwnWork === true ? (async () => call())() : leadership.beginWork(owners).run(call)
+  return working.then(
     (value) => ({ is: 'value', value, hasNoticed: notice.wasNoticed }),
     (error: unknown) => {
       // The work may also have learned of the loss from a guard that refused its token.

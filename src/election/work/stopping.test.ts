@@ -90,19 +90,15 @@ describe('a planned stop', () => {
     expect(scene.a.failures).toEqual([])
   })
 
-  it('by a task that the work has started, but does not await, waits for the work', async () => {
-    const cluster = testCluster({ leaseMs: LEASE_MS })
-    const election = cluster.process('a').election('billing')
-    const events: string[] = []
-    const shutDown = async (): Promise<void> => {
-      await pause(cluster.clock, 100)
-      await election.close()
-      events.push('exit')
-    }
-    const flush = (): Promise<unknown> => pause(cluster.clock, 400).then(() => events.push('flushed'))
-    await cluster.run(election.start({ onElected: () => void shutDown(), onLost: flush }))
-    await cluster.advance(LEASE_MS)
-    expect(events).toEqual(['flushed', 'exit'])
+  it('by transfer() answers after a lease if the work has not stopped, and still hands over', async () => {
+    const ended = deferred<void>()
+    const { cluster, leadership, standby, addStandby } = await pair(() => ended.promise)
+    addStandby()
+    await cluster.advance(100)
+    expect(await cluster.run(leadership.transfer('b'), LEASE_MS + 1)).toBe('unknown')
+    expect(standby.isLeader).toBe(false)
+    ended.resolve()
+    await cluster.until(() => standby.isLeader, 100)
   })
 
   it('by the signal of start() closes the election', async () => {
@@ -167,6 +163,20 @@ describe('stuck work', () => {
     await ask(true)
     await cluster.until(() => standby.isLeader, 100)
     expect(await problems()).toEqual([])
+  })
+
+  it('is not reported once a successor may lead', async () => {
+    const cluster = testCluster({ leaseMs: LEASE_MS })
+    const a = cluster.process('a')
+    const election = a.election('billing')
+    void election.lead(() => never, { drainMs: 5 * LEASE_MS })
+    await cluster.until(() => election.isLeader)
+    a.disconnect()
+    await cluster.advance(10 * LEASE_MS)
+    const reports = a.failures.filter(({ during }) => during === "work of election 'billing'")
+    expect(reports.map(({ error }) => String(error))).toEqual([
+      expect.stringContaining('did not stop within 5000 ms'),
+    ])
   })
 
   it('is named by a test that waits for it', async () => {

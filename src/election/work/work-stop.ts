@@ -3,8 +3,10 @@ import type { Metadata } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { formatDuration } from '../../input/duration.ts'
 import type { Timer } from '../../seams/clock.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import type { UserWork } from '../../waiting/inside-work.ts'
 import type { ElectionSettings } from '../options.ts'
-import { moreUrgent, stopTimes, type StopKind } from './stop-rule.ts'
+import { moreUrgent, stopTimes, UNCAUGHT_COUNTS_MS, type StopKind } from './stop-rule.ts'
 import { encodeStuckWork, forceCommand, type StuckWork } from '../reports/stuck-report.ts'
 
 export interface WaitOptions {
@@ -14,28 +16,47 @@ export interface WaitOptions {
   readonly kind?: StopKind | undefined
   /** The key whose work this is, in a spread. */
   readonly key?: string | undefined
+  /** The work, if it is a function of the user's, which might be awaiting `close()`. */
+  readonly work?: Pick<UserWork, 'holdsUpClose'> | undefined
   /** Logs that the work is stuck. @default a background failure */
   readonly onStuck?: ((error: MandateError<'TIMEOUT'>) => void) | undefined
 }
 
-/** Adds keys to the leader's metadata, in place of any that it added before. Resolves with false to be called again. */
-type Publish = (added: Metadata) => Promise<boolean>
+/** The leadership whose work is waited for. */
+export interface Holder {
+  /** Whether it still keeps its successor out. */
+  isLeased(): boolean
+  /** Adds keys to its metadata, in place of any that it added before. Resolves with false to be called again. */
+  publish(added: Metadata): Promise<boolean>
+}
+
+interface Wait {
+  readonly options: WaitOptions
+  /** When the work was told to stop, by the monotonic clock and by the wall clock. */
+  readonly startMs: number
+  readonly since: number
+  readonly resolve: (timeout: MandateError<'TIMEOUT'> | undefined) => void
+  timer?: Timer
+  /** Whether the time at which the work counts as stuck has passed. */
+  isOverdue?: boolean
+}
 
 export class WorkStop {
   /** Called whenever a cause is added. */
   onHurry: (() => void) | undefined
   readonly #settings: ElectionSettings
-  readonly #publish: Publish
-  /** Each wait that is under way, as the function that sets its timer anew. */
-  readonly #waits = new Set<() => void>()
-  readonly #stuck = new Set<StuckWork>()
+  readonly #holder: Holder
+  readonly #waits = new Set<Wait>()
+  /** The reports of the waits whose work is stuck, oldest first. */
+  readonly #stuck = new Map<Wait, StuckWork>()
   #kind: StopKind = 'planned'
+  #uncaughtAtMs = -Infinity
   #published: StuckWork | undefined
   #isPublishing = false
 
-  constructor(settings: ElectionSettings, publish: Publish) {
+  constructor(settings: ElectionSettings, holder: Holder) {
     this.#settings = settings
-    this.#publish = publish
+    this.#holder = holder
   }
 
   /** The most urgent cause so far. */
@@ -43,11 +64,24 @@ export class WorkStop {
     return this.#kind
   }
 
+  /** Whether a stop that began now would be unplanned because of an uncaught exception. */
+  get followsUncaught(): boolean {
+    return this.#followsUncaught(this.#nowMs)
+  }
+
   /** Adds a cause of the stop, which limits all waits, including those that have begun. */
   hurry(kind: StopKind): void {
     this.#kind = moreUrgent(this.#kind, kind)
-    for (const review of this.#waits) review()
+    for (const wait of this.#waits) this.#setTimer(wait)
     this.onHurry?.()
+  }
+
+  /** The process has had an uncaught exception, which limits the waits that have begun, and those that begin soon. */
+  noteUncaught(): void {
+    const areLimited = this.followsUncaught
+    this.#uncaughtAtMs = this.#nowMs
+    // Each key of a slot reports the same exception.
+    if (!areLimited) for (const wait of this.#waits) this.#setTimer(wait)
   }
 
   /**
@@ -55,48 +89,64 @@ export class WorkStop {
    * TIMEOUT for the caller to report if the limit passes first. Never rejects.
    */
   wait(working: Promise<unknown>, options: WaitOptions = {}): Promise<MandateError<'TIMEOUT'> | undefined> {
-    const { leaseMs, env, backend } = this.#settings
-    const { drainMs, kind = 'planned', key } = options
-    const [startMs, since] = [env.clock.monotonicMs(), env.clock.wallMs()]
-    let stuck: StuckWork | undefined
-    let timer: Timer | undefined
-    return new Promise((resolve) => {
-      const finish = (timeout?: MandateError<'TIMEOUT'>): void => {
-        timer?.cancel()
-        this.#waits.delete(review)
-        if (stuck !== undefined && this.#stuck.delete(stuck)) void this.#publishStuck()
-        resolve(timeout)
-      }
-      const becomeStuck = (): void => {
-        this.#report(
-          (stuck = { since, canForce: backend.capabilities.operatorRequests === true, key }),
-          options,
-        )
-        review()
-      }
-      const review = (): void => {
-        const { stuckAfterMs, limitMs } = stopTimes(moreUrgent(this.#kind, kind), { leaseMs, drainMs })
-        const after = (ms: number, act: () => void): Timer =>
-          env.clock.setTimer(Math.max(0, startMs + ms - env.clock.monotonicMs()), act)
-        timer?.cancel()
-        if (stuck === undefined && stuckAfterMs < limitMs) timer = after(stuckAfterMs, becomeStuck)
-        else if (limitMs !== Infinity) timer = after(limitMs, () => finish(notStoppedWithin(limitMs)))
-      }
-      const stopped = (): void => finish()
-      this.#waits.add(review)
-      review()
-      working.then(stopped, stopped)
-    })
+    const { promise, resolve } = deferred<MandateError<'TIMEOUT'> | undefined>()
+    const wait: Wait = { options, startMs: this.#nowMs, since: this.#settings.env.clock.wallMs(), resolve }
+    const stopped = (): void => this.#finish(wait)
+    this.#waits.add(wait)
+    this.#setTimer(wait)
+    working.then(stopped, stopped)
+    return promise
   }
 
-  #report(stuck: StuckWork, { onStuck }: WaitOptions): void {
-    const { name, candidateId, leaseMs, env } = this.#settings
-    const remedy = stuck.canForce ? `run \`${forceCommand(name)}\`` : `restart the replica '${candidateId}'`
+  get #nowMs(): number {
+    return this.#settings.env.clock.monotonicMs()
+  }
+
+  #followsUncaught(startMs: number): boolean {
+    return startMs - this.#uncaughtAtMs < UNCAUGHT_COUNTS_MS
+  }
+
+  /** Sets the timer for what comes next, which is either the report or the limit. */
+  #setTimer(wait: Wait): void {
+    const { leaseMs, env } = this.#settings
+    const { drainMs, kind = 'planned' } = wait.options
+    const own = this.#followsUncaught(wait.startMs) ? moreUrgent(kind, 'unplanned') : kind
+    const { stuckAfterMs, limitMs } = stopTimes(moreUrgent(this.#kind, own), { leaseMs, drainMs })
+    const after = (ms: number, act: () => void): Timer =>
+      env.clock.setTimer(Math.max(0, wait.startMs + ms - this.#nowMs), act)
+    wait.timer?.cancel()
+    if (wait.isOverdue !== true && stuckAfterMs !== Infinity)
+      wait.timer = after(stuckAfterMs, () => this.#becomeOverdue(wait))
+    else if (limitMs !== Infinity)
+      wait.timer = after(limitMs, () => this.#finish(wait, notStoppedWithin(limitMs)))
+  }
+
+  /** Without the lease the work holds nobody up, and the advice to force a handover would hit its successor. */
+  #becomeOverdue(wait: Wait): void {
+    wait.isOverdue = true
+    this.#setTimer(wait)
+    if (this.#holder.isLeased()) this.#report(wait)
+  }
+
+  #finish(wait: Wait, timeout?: MandateError<'TIMEOUT'>): void {
+    wait.timer?.cancel()
+    this.#waits.delete(wait)
+    if (this.#stuck.delete(wait)) void this.#publishStuck()
+    wait.resolve(timeout)
+  }
+
+  #report(wait: Wait): void {
+    const { name, candidateId, leaseMs, env, backend } = this.#settings
+    const { key, work, onStuck } = wait.options
+    const canForce = backend.capabilities.operatorRequests === true
+    const question =
+      work?.holdsUpClose === true ? 'close() is waiting for it: does the work await close()? ' : ''
+    const remedy = canForce ? `run \`${forceCommand(name)}\`` : `restart the replica '${candidateId}'`
     const message =
       `it has not stopped within ${formatDuration(leaseMs)}, and no successor starts until it has. ` +
-      `To hand over anyway, ${remedy}`
+      `${question}To hand over anyway, ${remedy}`
     const error = new MandateError('TIMEOUT', message, { afterMs: leaseMs })
-    this.#stuck.add(stuck)
+    this.#stuck.set(wait, { since: wait.since, canForce, key })
     void this.#publishStuck()
     if (onStuck === undefined) env.report({ during: `work of election '${name}'`, error })
     else onStuck(error)
@@ -106,18 +156,14 @@ export class WorkStop {
   async #publishStuck(): Promise<void> {
     if (this.#isPublishing) return
     this.#isPublishing = true
-    for (let [oldest] = this.#stuck; oldest !== this.#published; [oldest] = this.#stuck)
-      if (await this.#publish(oldest === undefined ? {} : encodeStuckWork(oldest))) this.#published = oldest
+    for (let [oldest] = this.#stuck.values(); oldest !== this.#published; [oldest] = this.#stuck.values())
+      if (await this.#holder.publish(oldest === undefined ? {} : encodeStuckWork(oldest)))
+        this.#published = oldest
     this.#isPublishing = false
   }
 }
 
 function notStoppedWithin(afterMs: number): MandateError<'TIMEOUT'> {
-  return new MandateError(
-    'TIMEOUT',
-    `it did not stop within ${afterMs} ms after its signal aborted, and may still be running`,
-    {
-      afterMs,
-    },
-  )
+  const message = `it did not stop within ${afterMs} ms after its signal aborted, and may still be running`
+  return new MandateError('TIMEOUT', message, { afterMs })
 }

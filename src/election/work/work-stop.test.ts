@@ -1,0 +1,181 @@
+import { describe, expect, it, vi } from 'vitest'
+import type { BackgroundFailure, Metadata } from '../../contract/backend.ts'
+import { testCluster } from '../../testing/test-cluster.ts'
+import { deferred } from '../../waiting/deferred.ts'
+import type { ElectionSettings } from '../options.ts'
+import { stuckWorkOf } from '../reports/stuck-report.ts'
+import { UNCAUGHT_COUNTS_MS } from './stop-rule.ts'
+import { WorkStop, type WaitOptions } from './work-stop.ts'
+
+const LEASE_MS = 1000
+
+function scene({ operatorRequests = true } = {}) {
+  const cluster = testCluster()
+  const { clock } = cluster
+  const reports: BackgroundFailure[] = []
+  const holder = {
+    isLeased: vi.fn(() => true),
+    publish: vi.fn(async (_: Metadata) => true),
+  }
+  const settings = {
+    name: 'billing',
+    candidateId: 'a',
+    leaseMs: LEASE_MS,
+    env: { clock, report: (failure: BackgroundFailure) => reports.push(failure) },
+    backend: { capabilities: { operatorRequests } },
+  }
+  const stop = new WorkStop(settings as unknown as ElectionSettings, holder)
+  const wait = (options?: WaitOptions) => {
+    const working = deferred<void>()
+    const startMs = clock.monotonicMs()
+    const ended = stop
+      .wait(working.promise, options)
+      .then((timeout) => ({ timeout, tookMs: clock.monotonicMs() - startMs }))
+    return { ...working, ended }
+  }
+  const messages = (): string[] => reports.map(({ error }) => (error as Error).message)
+  const published = () => holder.publish.mock.calls.map(([added]) => stuckWorkOf(added))
+  return { cluster, stop, holder, reports, wait, messages, published }
+}
+
+describe('a wait', () => {
+  it.each(['resolve', 'reject'] as const)(
+    'ends with work that is %sd, and leaves nothing behind',
+    async (how) => {
+      const { cluster, stop, wait, reports, published } = scene()
+      const work = wait()
+      await cluster.advance(LEASE_MS - 1)
+      work[how](undefined)
+      expect(await work.ended).toEqual({ timeout: undefined, tookMs: LEASE_MS - 1 })
+      stop.hurry('planned')
+      await cluster.advance(10 * LEASE_MS)
+      expect([reports, published()]).toEqual([[], []])
+    },
+  )
+
+  it.each<[WaitOptions, number, number]>([
+    [{ drainMs: 300 }, 300, 0],
+    [{ drainMs: 5000 }, 5000, 1],
+    [{ kind: 'unplanned' }, LEASE_MS, 0],
+  ])('with %j ends after %i ms', async (options, afterMs, reported) => {
+    const { cluster, wait, reports } = scene()
+    const message = `it did not stop within ${afterMs} ms after its signal aborted, and may still be running`
+    expect(await cluster.run(wait(options).ended)).toMatchObject({
+      timeout: { code: 'TIMEOUT', message: expect.stringContaining(message) as string, details: { afterMs } },
+      tookMs: afterMs,
+    })
+    expect(reports).toHaveLength(reported)
+  })
+
+  it.each([
+    [400, LEASE_MS],
+    [3000, 3000],
+  ])('that is hurried after %i ms counts its limit from the abort', async (afterMs, tookMs) => {
+    const { cluster, stop, wait } = scene()
+    await cluster.advance(777)
+    const { ended } = wait()
+    await cluster.advance(afterMs)
+    stop.hurry('unplanned')
+    expect(await cluster.run(ended)).toMatchObject({ tookMs })
+  })
+
+  it('follows the most urgent cause, and tells of each', () => {
+    const { stop } = scene()
+    const kinds = [stop.kind]
+    stop.onHurry = () => kinds.push(stop.kind)
+    stop.hurry('forced')
+    stop.hurry('unplanned')
+    expect(kinds).toEqual(['planned', 'forced', 'forced'])
+  })
+})
+
+describe('an uncaught exception', () => {
+  it('limits a wait that has begun', async () => {
+    const { cluster, stop, wait } = scene()
+    const { ended } = wait()
+    stop.noteUncaught()
+    expect(await cluster.run(ended)).toMatchObject({ tookMs: LEASE_MS })
+  })
+
+  it('limits only the waits that begin soon after it', async () => {
+    const { cluster, stop, wait, reports } = scene()
+    await cluster.advance(777)
+    expect(stop.followsUncaught).toBe(false)
+    stop.noteUncaught()
+    await cluster.advance(UNCAUGHT_COUNTS_MS - 1)
+    const soon = wait()
+    await cluster.advance(1)
+    wait()
+    await cluster.advance(10 * LEASE_MS)
+    expect(await soon.ended).toMatchObject({ tookMs: LEASE_MS })
+    expect(reports).toHaveLength(1)
+  })
+})
+
+describe('stuck work', () => {
+  const STUCK = 'it has not stopped within 1s, and no successor starts until it has. '
+
+  it('is reported once after a lease, and published until it stops', async () => {
+    const { cluster, stop, wait, reports, messages, published } = scene()
+    const since = cluster.clock.wallMs()
+    const work = wait({ work: { holdsUpClose: false } })
+    await cluster.advance(LEASE_MS - 1)
+    expect(reports).toEqual([])
+    await cluster.advance(1)
+    expect(reports).toMatchObject([
+      { during: "work of election 'billing'", error: { code: 'TIMEOUT', details: { afterMs: LEASE_MS } } },
+    ])
+    stop.hurry('planned')
+    await cluster.advance(10 * LEASE_MS)
+    expect(messages()).toEqual([
+      expect.stringContaining(`${STUCK}To hand over anyway, run \`mandate resign billing --force\``),
+    ])
+    work.resolve()
+    await cluster.run(work.ended)
+    expect(published()).toEqual([{ since, canForce: true }, undefined])
+  })
+
+  it('is not reported without the lease', async () => {
+    const { cluster, holder, wait, reports, published } = scene()
+    holder.isLeased.mockReturnValue(false)
+    expect(await cluster.run(wait({ drainMs: 5000 }).ended)).toMatchObject({ tookMs: 5000 })
+    expect([reports, published()]).toEqual([[], []])
+  })
+
+  it('needs a restart if no request can reach the leader', async () => {
+    const { cluster, wait, messages, published } = scene({ operatorRequests: false })
+    wait()
+    await cluster.advance(LEASE_MS)
+    expect(messages()).toEqual([
+      expect.stringContaining(`${STUCK}To hand over anyway, restart the replica 'a'`),
+    ])
+    expect(published()).toMatchObject([{ canForce: false }])
+  })
+
+  it('is asked whether it awaits a pending close(), in the log of its caller', async () => {
+    const { cluster, wait, reports } = scene()
+    const onStuck = vi.fn()
+    wait({ work: { holdsUpClose: true }, onStuck })
+    await cluster.advance(LEASE_MS)
+    expect(String(onStuck.mock.calls)).toContain(
+      `${STUCK}close() is waiting for it: does the work await close()? To`,
+    )
+    expect(reports).toEqual([])
+  })
+
+  it('of the oldest key is published, one request at a time, until the store has answered', async () => {
+    const { cluster, holder, wait, published } = scene()
+    const answer = deferred<boolean>()
+    holder.publish.mockReturnValueOnce(answer.promise).mockResolvedValueOnce(false)
+    const first = wait({ key: 'first' })
+    wait({ key: 'second' })
+    wait({ key: 'third' })
+    await cluster.advance(LEASE_MS)
+    first.resolve()
+    await cluster.run(first.ended)
+    expect(published()).toMatchObject([{ key: 'first' }])
+    answer.resolve(true)
+    await cluster.advance(1)
+    expect(published()).toMatchObject([{ key: 'first' }, { key: 'second' }, { key: 'second' }])
+  })
+})
