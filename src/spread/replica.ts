@@ -43,6 +43,7 @@ export class Replica implements ReplicaContext {
   readonly drain: Drain | undefined
   keys: KeySet = new KeySet([])
   plan: Plan | undefined
+  stoppingSinceMs: number | undefined
   readonly #stopping = new AbortController()
   readonly #keysGiven = deferred<void>()
   readonly #planSeen = deferred<void>()
@@ -105,7 +106,10 @@ export class Replica implements ReplicaContext {
     this.#slotRunner.keysChanged()
   }
 
-  readonly stop = (): void => this.#stopping.abort()
+  readonly stop = (): void => {
+    this.stoppingSinceMs ??= this.env.clock.monotonicMs()
+    this.#stopping.abort()
+  }
 
   readonly fail = (error: unknown): void => {
     if (!this.isStopping) this.#failure = { error }
