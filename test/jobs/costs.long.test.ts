@@ -149,6 +149,22 @@ test.each<
   expect(gaps).toEqual(Array<number>(9).fill(1))
 })
 
+test('without notifications, a stopped run resumes within a poll, although most processes lack the job', async () => {
+  const { clock, start, within } = scene({ hasNotifications: false })
+  const open = (id: string): Jobs =>
+    createJobs({ name: 'jobs', backend: start(id, LEASE_MS).backend, timezone: 'UTC', drainMs: 0 })
+  const all = Array.from({ length: 16 }, (_, index) => open(`p${index}`))
+  const runners: Jobs[] = []
+  for (const jobs of all.slice(0, 2))
+    jobs.cron('sync', '0 * * * *', ({ lost }) => (runners.push(jobs), lost), { onInterrupted: 'repeat' })
+  while (runners.length === 0) await clock.advanceAsync(500)
+  await clock.advanceAsync(1500)
+  await within(100, runners[0]!.close())
+  await clock.advanceAsync(1100)
+  expect(runners).toHaveLength(2)
+  await within(LEASE_MS, Promise.all(all.map((jobs) => jobs.close())))
+})
+
 test('a trigger begins within six round trips', async () => {
   const { clock, within, operator, all, runs, triggerDelay } = await fleet(3)
   await triggerDelay()

@@ -1,27 +1,27 @@
-import { randomBytes } from 'node:crypto'
 import { expect, test } from 'vitest'
-import { noticeOf, textIn } from './memo-notice.ts'
+import { openNotice, sealNotice } from './memo-notice.ts'
 
-const history = randomBytes(1000).toString('hex')
-const base = { fleet: 'first', from: `{"tick":1,"history":"${history}"}` }
-const to = `{"tick":2,"error":"no invoice for Zoë","history":"${history}"}`
-const notice = noticeOf(base, to)
+const key = { scope: 'postgres:5f0c', fleet: 'first', name: '\u0001shop.job.report' }
+const text = '{"tick":60000,"state":"running"}'
+const notice = sealNotice(text, key)
 
-test.each([base.from, '', null])('a notice gives the new text to whoever has the old one (%#)', (from) => {
-  expect(textIn(noticeOf({ ...base, from }, '{"name":"Zoë"}'), { ...base, from })).toBe('{"name":"Zoë"}')
+test.each([text, ''])('a notice gives its text to whoever has the key (%j)', (sent) => {
+  expect(openNotice(sealNotice(sent, key), key)).toBe(sent)
 })
 
-test('a notice is a short word, which holds only the difference', () => {
-  expect(notice).toMatch(/^[\w-]{1,200}$/)
-  expect(textIn(notice, base)).toBe(to)
+test('a notice is one word, which shows neither the length of its text nor that it is repeated', () => {
+  expect(notice).toMatch(/^[\w-]+$/)
+  expect(sealNotice('', key)).toHaveLength(notice.length)
+  expect(sealNotice(text, key)).not.toBe(notice)
 })
 
 test.each([
-  ['a notice before it was lost', notice, { ...base, from: base.from.replace('1', '0') }],
-  ['it comes from a copy of the store', notice, { ...base, fleet: 'other' }],
-  ['it is cut short', notice.slice(0, -2), base],
-  ['a character is damaged', notice.slice(0, 50) + (notice[50] === 'A' ? 'B' : 'A') + notice.slice(51), base],
-  ['the change was too large for it', noticeOf(base, randomBytes(2000).toString('hex')), base],
+  ['the listener cannot read the scope', notice, { ...key, scope: '' }],
+  ['it comes from a copy of the store', notice, { ...key, fleet: 'other' }],
+  ['it was made for another memo', notice, { ...key, name: '\u0001shop.job.billing' }],
+  ['it is cut short', notice.slice(0, -2), key],
+  ['a character is damaged', notice.slice(0, 50) + (notice[50] === 'A' ? 'B' : 'A') + notice.slice(51), key],
+  ['it is blank', '-', key],
 ])('a notice gives no text if %s', (_, received, known) => {
-  expect(textIn(received, known)).toBeUndefined()
+  expect(openNotice(received, known)).toBeUndefined()
 })

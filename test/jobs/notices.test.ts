@@ -1,0 +1,73 @@
+/** A login that may read the store can send notices. It must not be able to do lasting harm with them. */
+import { expect, test } from 'vitest'
+import { sealNotice } from '../../src/backends/database/memo-notice.ts'
+import { memoName } from '../../src/backends/database/row-names.ts'
+import { controlsElection, jobElection } from '../../src/jobs/format/names.ts'
+import { createJobs } from '../../src/jobs/index.ts'
+import type { Notice } from '../../src/jobs/rules/turn-rule.ts'
+import { scene } from '../support/database/scene.ts'
+import { HOUR_MS, MINUTE_MS } from './replicas.ts'
+
+const [RECORD, CONTROLS] = [jobElection('shop', 'report'), controlsElection('shop')]
+
+/** Three replicas that run a job each minute, half a minute before `tick`. */
+async function fleet() {
+  const { clock, server, start, within } = scene()
+  const ticks: number[] = []
+  const replicas = ['a', 'b', 'c'].map((id) => {
+    const jobs = createJobs({ name: 'shop', backend: start(id, 10_000).backend, timezone: 'UTC' })
+    jobs.cron('report', '* * * * *', ({ tick }) => void ticks.push(+tick))
+    return jobs
+  })
+  const tick = (Math.floor(clock.wallMs() / MINUTE_MS) + 3) * MINUTE_MS
+  const passUntil = (atMs: number): Promise<void> => clock.advanceAsync(atMs - clock.wallMs())
+  await passUntil(tick - 30_000)
+  ticks.length = 0
+
+  const forge = (election: string, content: object): void => {
+    const name = memoName(election)
+    const fleet = [...server.sessions.values()].map(({ id }) => id).toSorted()[0]!
+    server.announce(
+      '-',
+      sealNotice(JSON.stringify(content), { scope: server.store.get('scope')!, fleet, name }),
+      name,
+    )
+  }
+  const forgeRun = (taken: number, state: Notice['state'] = 'over'): void =>
+    forge(RECORD, { tick: taken, trigger: null, state, isKept: true, lastSuccessAt: taken } satisfies Notice)
+  const stored = (election: string): string | null => server.read(memoName(election)).metadata
+  const close = () => within(MINUTE_MS, Promise.all(replicas.map((jobs) => jobs.close())))
+  return { tick, ticks, passUntil, forge, forgeRun, stored, close }
+}
+
+test.each([
+  ['the next tick', 0],
+  ['a tick next year', 365 * 24 * HOUR_MS],
+])('a notice about %s holds nothing back', async (_, aheadMs) => {
+  const { tick, ticks, passUntil, forgeRun, close } = await fleet()
+  forgeRun(tick + aheadMs)
+  await passUntil(tick + MINUTE_MS + 1000)
+  expect(ticks).toEqual([tick, tick + MINUTE_MS])
+  await close()
+})
+
+test('a false notice at the time of a tick costs only that tick, which is recorded as missed', async () => {
+  const { tick, ticks, passUntil, forgeRun, stored, close } = await fleet()
+  await passUntil(tick - 100)
+  const before = stored(RECORD)
+  forgeRun(tick)
+  await passUntil(tick + 30_000)
+  expect(stored(RECORD)).toBe(before)
+  await passUntil(tick + MINUTE_MS + 1000)
+  expect(ticks).toEqual([tick + MINUTE_MS])
+  expect(JSON.parse(stored(RECORD)!)).toMatchObject({ previousTick: tick - MINUTE_MS, counts: { missed: 1 } })
+  await close()
+})
+
+test('a notice cannot pause a job', async () => {
+  const { tick, ticks, passUntil, forge, stored, close } = await fleet()
+  forge(CONTROLS, { entries: [{ type: 'pause', job: 'report', from: tick - 30_000 }] })
+  await passUntil(tick + 1000)
+  expect([ticks, stored(CONTROLS)]).toEqual([[tick], null])
+  await close()
+})
