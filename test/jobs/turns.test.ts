@@ -111,6 +111,14 @@ test('replicas on a database share the jobs that are due together', async () => 
   expect(new Set(world.runs.map(({ replica }) => replica)).size).toBe(10)
 })
 
+test('on a database, 50 jobs that are due together begin as soon as a single one', async () => {
+  const { world } = await fleet({ jobs: 50, workOf: taking(2000) })
+  await world.pass(1500)
+  const delays = world.runs.map(({ atMs, tick }) => atMs - tick)
+  expect(delays).toHaveLength(50)
+  expect(Math.max(...delays) - Math.min(...delays)).toBeLessThanOrEqual(20)
+})
+
 /** Lets the tick begin, and resolves two seconds later with the replicas that are neither running it nor standing by. */
 async function bystanders(world: World, replicas: readonly Replica[]): Promise<Replica[]> {
   const reads = replicas.map(({ backend }) => vi.spyOn(backend.memo!, 'read'))

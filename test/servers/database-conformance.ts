@@ -11,6 +11,7 @@ import { Pulse } from '../integration/pulse.ts'
 import { unlessStalled } from '../integration/stalls.ts'
 import { playCallsInARow, type Connect } from './calls-in-a-row.ts'
 import { playOnServers, serverWorld, type ServerSuite } from './conformance-world.ts'
+import { playJobsTogether } from './jobs-together.ts'
 import { playOddRows, type RowEdits } from './odd-rows.ts'
 import type { Matcher } from './proxy.ts'
 
@@ -120,6 +121,7 @@ export function playOnDatabase<Server extends DatabaseServer>(suiteOf: DatabaseS
   }
   describe(`${name} makes nobody wait needlessly`, () => {
     playCallsInARow(storeOf)
+    playJobsTogether(storeOf)
   })
 
   if (edits !== undefined)
