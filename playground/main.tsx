@@ -12,6 +12,9 @@ import { createScenario, OPENS_AT_MS } from './run/scenario.ts'
 
 const prefersStill = matchMedia('(prefers-reduced-motion: reduce)').matches
 
+/** The range of the slider. */
+const SPEEDS = { least: 0.01, most: 10 }
+
 /** Kept, so that a file that does not open leaves the run as it is. */
 let page: (problem: string | null) => ComponentChild = () => null
 
@@ -19,6 +22,13 @@ let page: (problem: string | null) => ComponentChild = () => null
 async function playerOf(hash: string): Promise<Player> {
   // A link that was copied from a sentence may end with its punctuation.
   const asked = new URLSearchParams(hash.slice(1).replace(/[^\w-]+$/, ''))
+  const player = await runOf(asked)
+  const speed = Number(asked.get('speed'))
+  if (speed >= SPEEDS.least && speed <= SPEEDS.most) player.speed = speed
+  return player
+}
+
+async function runOf(asked: URLSearchParams): Promise<Player> {
   const run = asked.get('run')
   if (run !== null) {
     const { atMs, ...scenario } = await decodeRun(run)
@@ -40,8 +50,25 @@ function draw(problem: string | null = null): void {
 }
 
 function show(player: Player): void {
-  page = (problem) => <App player={player} problem={problem} onPlayer={show} onFile={onFile} />
+  page = (problem) => <App player={player} problem={problem} onPlayer={begin} onFile={onFile} />
+  let { scenario } = player
+  player.onChange(() => {
+    if (player.scenario !== scenario) forgetAddress()
+    scenario = player.scenario
+    // A message about a file or a link has been read by the time that the visitor does something else.
+    draw()
+  })
   draw()
+}
+
+function begin(player: Player): void {
+  forgetAddress()
+  show(player)
+}
+
+/** Once the run has changed, its address would bring back the old one. */
+function forgetAddress(): void {
+  history.replaceState(null, '', '#')
 }
 
 async function open(): Promise<void> {
@@ -58,8 +85,8 @@ async function open(): Promise<void> {
 async function openRecording(file: File): Promise<void> {
   try {
     const run = new RecordedRun(readRecording(await file.text()))
-    // So that a link to the start page changes the address.
-    history.replaceState(null, '', '#recording')
+    forgetAddress()
+    run.onChange(() => draw())
     page = (problem) => <RecordingPage run={run} problem={problem} onFile={onFile} />
     draw()
   } catch {
@@ -78,5 +105,6 @@ addEventListener('drop', (event) => {
   const file = event.dataTransfer?.files[0]
   if (file !== undefined) onFile(file)
 })
-addEventListener('hashchange', () => void open())
+// Unlike `hashchange`, this also comes for a link to the present address.
+addEventListener('popstate', () => void open())
 void open()

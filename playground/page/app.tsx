@@ -30,8 +30,6 @@ export function App({ player, problem, onPlayer, onFile }: AppProps) {
   useEffect(() => listenToKeys(player), [player])
   const { chapter } = player
   useEffect(() => {
-    // The address would bring back a story that was left.
-    if (chapter === null && location.hash.startsWith('#story=')) history.replaceState(null, '', '#')
     document.title = `${chapter === null ? '' : `${chapter.story.title} · `}Mandate playground`
   }, [chapter])
   const begin = (scenario: Scenario): void => {
@@ -92,12 +90,12 @@ function Stage({ player }: Pick<AppProps, 'player'>) {
 function Share({ player }: { readonly player: Player }) {
   const [result, setResult] = useState<string | null>(null)
   const share = async (): Promise<void> => {
-    const { scenario, nowMs, chapter } = player
+    const { scenario, nowMs, chapter, speed } = player
     const link =
       chapter === null
         ? `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`
         : `#story=${chapter.story.id}&at=${Math.ceil(nowMs)}`
-    history.replaceState(null, '', link)
+    history.replaceState(null, '', speed === null ? link : `${link}&speed=${speed.toPrecision(3)}`)
     try {
       await navigator.clipboard.writeText(location.href)
       setResult('Link copied')

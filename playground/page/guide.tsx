@@ -15,7 +15,7 @@ export function Guide({ player, chapter }: GuideProps) {
   const at = chapter.stepAt(nowMs)
   const step = story.steps[at]
   const question = chapter.questionAt(nowMs)
-  const given = answers.get(at)
+  const given = answers.get(at) ?? null
   const place = stories.indexOf(story)
   const next = stories[place + 1]
   const isOver = chapter.isWhole && nowMs >= (begins.at(-1) ?? Infinity)
@@ -39,11 +39,11 @@ export function Guide({ player, chapter }: GuideProps) {
       <div class="telling" aria-live="polite">
         {question === null ? (
           <p>
-            {given !== undefined && step?.question !== undefined && (
+            {given !== null && step?.question !== undefined && (
               <b>
                 {given === step.question.right
                   ? 'Right. '
-                  : `Not quite: “${step.question.answers[step.question.right]}”. `}
+                  : `Not quite. The answer is “${step.question.answers[step.question.right]}”. `}
               </b>
             )}
             {step?.text}

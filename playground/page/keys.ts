@@ -20,6 +20,14 @@ export function listenToKeys(playback: Playback): () => void {
     else return
     event.preventDefault()
   }
+  // A button keeps the focus after a mouse click, so Space would press it again. A click by keyboard has no `detail`.
+  const leaveButton = ({ detail }: MouseEvent): void => {
+    if (detail > 0 && document.activeElement instanceof HTMLButtonElement) focusStage()
+  }
   addEventListener('keydown', listen)
-  return () => removeEventListener('keydown', listen)
+  addEventListener('click', leaveButton)
+  return () => {
+    removeEventListener('keydown', listen)
+    removeEventListener('click', leaveButton)
+  }
 }

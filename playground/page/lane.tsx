@@ -4,7 +4,7 @@ import type { Player } from '../run/player.ts'
 import { engineNames } from '../run/scenario.ts'
 import { Ring } from '../view/ring.tsx'
 import { TimeLine } from '../view/time-line.tsx'
-import { narrate } from './narrate.ts'
+import { lineOf, narrate } from './narrate.ts'
 import { deedOf, loseMessage, press, toggleLink, type Tool } from './tools.tsx'
 
 /** Messages are not drawn at a higher speed, because they could not be seen. */
@@ -59,7 +59,7 @@ export function LaneView({ lane, player, tool }: LaneProps) {
       {run.engine === 'raft' && player.lanes.length === 1 && (
         <p class="roles">
           Raft’s own leader only <b>keeps the log</b>. That log says who is your <b>leader</b>, and who waits
-          in line: <b>{run.line().join(', ') || 'nobody'}</b>.
+          in line: <b>{lineOf(run)}</b>.
         </p>
       )}
       <TimeLine
@@ -81,7 +81,7 @@ export function LaneView({ lane, player, tool }: LaneProps) {
 /** The results so far. */
 function Sums({ lane: { history, run }, nowMs }: { readonly lane: Lane; readonly nowMs: number }) {
   const late = history.marks.filter(({ atMs }) => atMs <= nowMs)
-  const harmful = late.filter(({ kind }) => kind === 'harmful').length
+  const refused = late.filter(({ kind }) => kind === 'refused').length
   const overlapMs = history.overlapMs(nowMs)
   // The page reports two leaders elsewhere.
   const broken = run.broken.find(({ claim }) => claim !== 'exclusivity')
@@ -90,8 +90,8 @@ function Sums({ lane: { history, run }, nowMs }: { readonly lane: Lane; readonly
       <li class={overlapMs > 0 ? 'bad' : 'good'}>
         {overlapMs > 0 ? `more than one leader for ${(overlapMs / 1000).toFixed(2)} s` : 'never two leaders'}
       </li>
-      <li class={harmful > 0 ? 'bad' : ''}>
-        {`old writes: ${late.length - harmful} refused, ${harmful} taken`}
+      <li class={late.some(({ kind }) => kind === 'harmful') ? 'bad' : ''}>
+        {`old writes: ${refused} refused, ${late.length - refused} taken`}
       </li>
       {run.failure !== null && <li class="bad">{`The core failed: ${run.failure}`}</li>}
       {broken !== undefined && (

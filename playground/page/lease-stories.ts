@@ -105,7 +105,7 @@ export const rivalProposers: Story = {
     ),
     tell('p1 gives up. No higher ballot has come in between, so a majority accepts p3.', isLed),
     tell(
-      'p3 leads. Two majorities always share a peer, so the two proposers could not both have won.',
+      'p3 leads, and p5 proposes too late. Two majorities always share a peer, so no two proposers can both win.',
       of((run) => hasRole(run, 'supports p3') === 4),
     ),
   ],

@@ -5,7 +5,7 @@ import { runEngines } from '../../simulator/plan/run-link.ts'
 import type { Lane } from '../run/history.ts'
 import { Player } from '../run/player.ts'
 import { createScenario, withDeed, type Scenario } from '../run/scenario.ts'
-import { headingOf, narrate } from './narrate.ts'
+import { headingOf, lineOf, narrate } from './narrate.ts'
 import { crash, split } from './story-parts.ts'
 
 const SEEDS = 4
@@ -57,7 +57,8 @@ function untruthsIn(lane: Lane): string[] {
     [/Too few/g, () => running < (run.engine === 'classic' ? 1 : 3)],
     [/wait for the end of its lease/g, () => run.mode === 'time' && run.engine !== 'classic'],
     [/refuse/g, () => run.resource.isGuarded && run.resource.late.length > 0],
-    [/took an/g, () => !run.resource.isGuarded && run.resource.late.length > 0],
+    [/took an outdated write of p\d\./g, () => !run.resource.isGuarded && run.resource.late.length > 0],
+    [/not seen the new token/g, () => run.resource.late.at(-1)?.kind === 'unnoticed'],
   ]
   const untrue = claims.flatMap(([claim, holds]) =>
     [...words.matchAll(claim)].filter(([, subject = '']) => !holds(subject)),
@@ -95,4 +96,22 @@ test('a split into equal parts is explained', () => {
   const actions = [split(2000, ['p1', 'p2'], ['p3', 'p4'], 9000)]
   const { lanes } = new Player(createScenario({ peers: 4, actions }), 5000)
   expect(narrate(lanes[0]!).text).toBe('No side has a majority, so nobody can be elected.')
+})
+
+test('a leader that is paused past its lease always writes too late, and the caption says what became of it', () => {
+  const captionAfter = (at: number, wakesAt: number): string => {
+    const actions = [{ at, type: 'pause', process: '@leader', forMs: wakesAt - at } as const]
+    return narrate(new Player(createScenario({ actions }), wakesAt + 200).lanes[0]!).text
+  }
+  for (let at = 2500; at < 2600; at += 10)
+    expect(captionAfter(at, 4500)).toContain('The resource refused an outdated write of p2.')
+  expect(captionAfter(2540, 3620)).toContain(
+    'took an outdated write of p2, because it had not seen the new token',
+  )
+})
+
+test('the line says which of its peers are dead', () => {
+  const actions = [crash(2000, 'p3'), crash(2001, 'p1'), crash(2002, 'p2')]
+  const { run } = new Player(createScenario({ actions }), 9000).lanes[0]!
+  expect(lineOf(run)).toMatch(/^p\d \(dead\), p\d \(dead\)$/)
 })

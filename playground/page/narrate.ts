@@ -21,9 +21,10 @@ export function narrate(lane: Lane): Narrated {
   const state = first === undefined ? vacancy(lane) : second === undefined ? reign(lane, first) : rivalry(run)
   const late = run.resource.late.findLast(({ atMs }) => run.now - atMs < LATE_WRITE_MS)
   if (late === undefined) return { text: state, isAlarming: second !== undefined }
-  const isTaken = late.kind === 'harmful'
-  const write = `The resource ${isTaken ? 'took' : 'refused'} an outdated write of ${run.peers()[late.peer]?.id}.`
-  return { text: `${state} ${write}`, isAlarming: isTaken || second !== undefined }
+  const verb = late.kind === 'refused' ? 'refused' : 'took'
+  const why = late.kind === 'unnoticed' ? ', because it had not seen the new token yet' : ''
+  const write = `The resource ${verb} an outdated write of ${run.peers()[late.peer]?.id}${why}.`
+  return { text: `${state} ${write}`, isAlarming: late.kind === 'harmful' || second !== undefined }
 }
 
 /** The heading above the rings. */
@@ -43,6 +44,17 @@ export function headingOf(lanes: readonly Lane[]): string {
   if (lives.some((life) => life !== 'running') || run.cuts().length > 0)
     return `${run.peers()[leader.peer]?.id} is the leader. Kill it, and see what the others do.`
   return `These ${NUMBERS[lives.length]} processes have elected a leader. Kill it, and watch the others choose a new one.`
+}
+
+/** Raft's line. A dead peer stays in it until a majority has stored its removal. */
+export function lineOf(run: Run): string {
+  const isDead = (id: string): boolean => run.peers().some((peer) => peer.id === id && peer.life === 'dead')
+  return (
+    run
+      .line()
+      .map((id) => (isDead(id) ? `${id} (dead)` : id))
+      .join(', ') || 'nobody'
+  )
 }
 
 /** Whether an election would fail even on a whole network. */
@@ -83,7 +95,7 @@ function reign({ run, history }: Lane, { peer, colour, leadership }: Leader): st
 const REASONS = {
   raft: 'It was the first in line that answered. Votes only decide who keeps the log.',
   paxos: 'A majority accepted its ballot.',
-  bully: 'It won the vote, in which peers with higher numbers go first.',
+  bully: 'A majority voted for it. Higher numbers get a head start, but do not always win.',
   classic: 'It needed no vote, and peers with higher numbers go first.',
 }
 

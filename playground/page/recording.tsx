@@ -61,7 +61,7 @@ function RecordingStage({ run }: { readonly run: RecordedRun }) {
   const { recording, spans, nowMs, endMs } = run
   const { protocol, seed, finding, actions, processes, fromMs } = recording
   return (
-    <div class="stage">
+    <div class="stage" tabindex={-1}>
       <Failure playback={run} finding={finding} actions={actions} />
       <figure class="lane">
         <figcaption>

@@ -19,11 +19,16 @@ export function SetUp({ player, onScenario }: SetUpProps) {
   const peers = plan.peers.length
   const { seed } = plan
   const begin = (change: Parameters<typeof createScenario>[0]): void =>
-    onScenario(createScenario({ engines: scenario.engines, peers, seed, exclusivity, isGuarded, ...change }))
+    onScenario(createScenario({ ...scenario, peers, seed, exclusivity, ...change }))
   const select = (next: readonly (string | undefined)[]): void => {
     const engines = [...new Set(next)].filter((name) => runEngines.includes(name as RunEngine)) as RunEngine[]
     player.change(({ modes: _, ...now }) => ({ ...now, engines }))
   }
+  // One mode ends a comparison of two modes.
+  const setMode = (mode: 'time' | 'token'): void =>
+    onScenario(
+      createScenario({ engines: [...new Set(scenario.engines)], peers, seed, exclusivity: mode, isGuarded }),
+    )
   const others = Object.fromEntries(
     Object.entries(engineNames).filter(([name]) => name !== first || name === second),
   )
@@ -52,7 +57,7 @@ export function SetUp({ player, onScenario }: SetUpProps) {
         label="A dead leader is replaced"
         value={exclusivity}
         options={{ time: 'after its lease: time mode', token: 'at once: token mode' }}
-        onChoose={(mode) => begin({ exclusivity: mode as 'time' | 'token' })}
+        onChoose={(mode) => setMode(mode as 'time' | 'token')}
       />
       <label class="tick">
         <input

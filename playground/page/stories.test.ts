@@ -30,3 +30,19 @@ test('a player stops at the question, and goes on after the answer', () => {
   for (let frame = 0; player.isPlaying && frame < 10_000; frame++) player.tick(16)
   expect(player.nowMs).toBe(player.chapter?.begins.at(-1))
 })
+
+test('a link to a moment after the question does not ask it again', () => {
+  const story = stories[0]!
+  const questionAt = (ms: number) => new Player(story.scenario(), ms, story).chapter!.questionAt(ms)
+  const askedAt = new Player(story.scenario(), story.fromMs, story).chapter!.stopAfter(story.fromMs)
+  expect([questionAt(askedAt), questionAt(askedAt + 1)]).toEqual([story.steps[1]!.question, null])
+})
+
+test('the bully story ends with the leaders that it names', () => {
+  const story = stories.find(({ id }) => id === 'bully')!
+  const player = new Player(story.scenario(), story.fromMs, story)
+  player.goTo(player.chapter!.begins.at(-1)!)
+  const leaders = player.lanes.map(({ run }) => run.leading().map(({ peer }) => run.peers()[peer]!.id))
+  expect(leaders).toEqual([['p3'], ['p5']])
+  expect(player.lanes[0]!.history.marks).toEqual([])
+})

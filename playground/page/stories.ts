@@ -205,9 +205,9 @@ export const stories: readonly Story[] = [
         'With a quorum, a leader needs three of five to renew its lease. This one has only two, so it will stop by itself.',
         isVacant,
       ),
-      tell('It has stopped, and the part of three may elect another one.', isLed),
+      tell('On the left it has stopped, and the part of three may elect another one.', isLed),
       tell(
-        'The classic bully asks those whom it can reach, and needs nobody else.',
+        'On the right, the classic bully asks those whom it can reach, and needs nobody else.',
         of((run) => awake(run) === 2, 1),
       ),
       tell(
@@ -215,11 +215,11 @@ export const stories: readonly Story[] = [
         isWhole,
       ),
       tell(
-        'The parts meet again. The peer with the higher number wins, whatever the ranks, so p3 gives way to p5.',
+        'The parts meet again. On the right the higher number wins, whatever the ranks, so p3 gives way to p5.',
         of((run) => run.peers()[4]?.lease?.token === 'rank 3.5', 1),
       ),
       tell(
-        'p3 has stopped, and p5 takes a new epoch. Its rank 3.5 is above both earlier ones.',
+        'On the right, p5 leads with the new rank 3.5. On the left, p3 stays the leader, because a majority renews its lease.',
         of(({ now }) => now > 5800),
       ),
     ],

@@ -1,5 +1,6 @@
 /** The tools that change peers and links. A click on a peer uses the chosen tool, or undoes its effect. */
 import type { MessageFacts, Pair, PeerFacts } from '../view/facts.ts'
+import { cutsAfterToggling, isCutOff } from '../run/cut-off.ts'
 import type { Player } from '../run/player.ts'
 import type { Run } from '../run/run.ts'
 import { NEVER_MS, withCuts, withDeed } from '../run/scenario.ts'
@@ -20,7 +21,7 @@ export function deedOf(tool: Tool, player: Player, { id, life, clockRate }: Peer
   if (life === 'dead') return 'restart'
   if (tool === 'pause') return life === 'paused' ? 'wake up' : 'pause'
   if (tool === 'clock') return clockRate === 1 ? 'slow its clock' : 'set its clock right'
-  if (tool === 'part') return partOf(player).includes(id) ? 'connect' : 'cut off'
+  if (tool === 'part') return isCutOff(player.lanes[0]!.run, id) ? 'connect' : 'cut off'
   return 'kill'
 }
 
@@ -33,14 +34,7 @@ export function press(tool: Tool, player: Player, peer: PeerFacts): void {
     if (tool === 'pause') return withDeed(scenario, atMs, { type: 'pause', process, forMs: NEVER_MS })
     if (tool === 'clock')
       return withDeed(scenario, atMs, { type: 'skew', process, rate: clockRate === 1 ? SLOW_CLOCK : 1 })
-    const part = partOf(player)
-    const next = part.includes(process) ? part.filter((one) => one !== process) : [...part, process]
-    const rest = idsOf(player).filter((id) => !next.includes(id))
-    return withCuts(
-      scenario,
-      atMs,
-      next.flatMap((one) => rest.map((other) => [one, other] as const)),
-    )
+    return withCuts(scenario, atMs, cutsAfterToggling(player.lanes[0]!.run, process))
   })
 }
 
@@ -70,15 +64,6 @@ export function loseMessage(player: Player, run: Run, { key, from, to }: Message
 
 function idsOf({ scenario }: Player): string[] {
   return scenario.plan.peers.map(({ name }) => name)
-}
-
-/** The peers that the first peer of the largest part cannot reach. */
-function partOf(player: Player): string[] {
-  const ids = idsOf(player)
-  const { run } = player.lanes[0]!
-  const reachedBy = ids.map((_, from) => ids.filter((__, to) => !run.isCut(from, to)))
-  const [largest = []] = reachedBy.toSorted((a, b) => b.length - a.length)
-  return ids.filter((id) => !largest.includes(id))
 }
 
 interface ToolsProps {

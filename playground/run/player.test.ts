@@ -92,3 +92,13 @@ test('the lease of a leader with a slow clock lasts longer', () => {
   }
   expect(leads(0.5) / leads(1)).toBeCloseTo(2, 0)
 })
+
+test('a replay announces a change of the network, so that its panel is drawn again', () => {
+  const player = new Player(withWeather(createScenario(), 2500, { drop: 0.5 }), 2400)
+  const announced: number[] = []
+  player.speed = 1
+  player.play(true)
+  player.onChange(() => announced.push(player.nowMs))
+  for (let frame = 0; frame < 10; frame++) player.tick(20)
+  expect(announced).toEqual([2500])
+})

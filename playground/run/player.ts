@@ -5,7 +5,7 @@
 import { History, SAMPLE_MS, type Lane } from './history.ts'
 import { Playback, speedFor } from './playback.ts'
 import { Run } from './run.ts'
-import { withoutFuture, type Scenario } from './scenario.ts'
+import { qualityAt, withoutFuture, type Scenario } from './scenario.ts'
 import { Chapter, type Story } from './story.ts'
 
 /** Two minutes of seven peers take a second to run again, which is as long as a click may take. */
@@ -30,6 +30,7 @@ export class Player extends Playback {
     this.chapter = story === null ? null : new Chapter(story)
     this.#begin()
     this.goTo(atMs)
+    this.chapter?.skipQuestionsBefore(atMs)
   }
 
   /** The run ends here. */
@@ -70,6 +71,13 @@ export class Player extends Playback {
     while (this.#knownMs + SAMPLE_MS <= target) this.#poll()
     for (const { run } of this.lanes) run.moveTo(target)
     this.seenMs = Math.max(this.seenMs, target)
+  }
+
+  override tick(realMs: number): void {
+    const quality = qualityAt(this.scenario.plan, this.nowMs)
+    super.tick(realMs)
+    // The panel that shows the network is not drawn with each frame.
+    if (qualityAt(this.scenario.plan, this.nowMs) !== quality) this.changed()
   }
 
   protected override get stopMs(): number {

@@ -7,8 +7,8 @@ import type { Leadership } from '../../simulator/bare/candidate.ts'
 import type { Mark, WriteFacts } from '../view/facts.ts'
 import type { World } from './standing.ts'
 
-const EVERY_MS = 100
-const WORK_MS = 80
+/** A leader checks again as soon as it has written, so every pause falls between a check and its write. */
+const WORK_MS = 100
 const TRAVEL_MS = 15
 /** The verdict is shown for so long. */
 const SHOWN_MS = 60
@@ -42,7 +42,7 @@ export class Resource {
     this.#world = world
     this.#leaders = leaders
     this.isGuarded = isGuarded
-    world.scheduler.after(EVERY_MS, () => this.#begin())
+    world.scheduler.after(WORK_MS, () => this.#begin())
   }
 
   #begin(): void {
@@ -50,11 +50,13 @@ export class Resource {
     for (const leader of this.#leaders()) {
       const incarnation = machines[leader.peer]?.process?.incarnation
       if (incarnation === undefined || incarnation.frozen || !leader.leadership.isValid()) continue
+      // A careful leader begins no write that could outlast its lease.
+      if (leader.leadership.remainingMs() <= WORK_MS + TRAVEL_MS) continue
       const { token } = leader.leadership
       const work = new ProcessTask(incarnation, 'input', 9, () => this.#send({ ...leader, token }))
       scheduler.put(work, scheduler.now + WORK_MS)
     }
-    scheduler.after(EVERY_MS, () => this.#begin())
+    scheduler.after(WORK_MS, () => this.#begin())
   }
 
   #send({ peer, colour, token }: Omit<Leader, 'leadership'> & { readonly token: number }): void {
@@ -66,14 +68,16 @@ export class Resource {
   }
 
   #judge(write: Write): void {
-    const isOld = this.newest !== null && write.token < this.newest.token
-    if (isOld) {
+    const mark = { peer: write.peer, atMs: this.#world.scheduler.now }
+    if (this.newest !== null && write.token < this.newest.token) {
       write.verdict = this.isGuarded ? 'refused' : 'harmful'
-      this.late.push({ peer: write.peer, kind: write.verdict, atMs: this.#world.scheduler.now })
-    } else {
-      write.verdict = 'taken'
-      this.newest = write
+      this.late.push({ ...mark, kind: write.verdict })
+      return
     }
+    write.verdict = 'taken'
+    this.newest = write
+    if (this.#leaders().some(({ leadership }) => leadership.token > write.token))
+      this.late.push({ ...mark, kind: 'unnoticed' })
   }
 
   /** The writes that are on their way, and those that were answered a moment ago. */

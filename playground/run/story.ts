@@ -40,8 +40,8 @@ export class Chapter {
   readonly story: Story
   /** By step, when it begins; the last one is the end of the story. */
   begins: readonly number[]
-  /** By step, the answer that was given. */
-  readonly answers = new Map<number, number>()
+  /** By step, the answer that was given, or null if the question was skipped. */
+  readonly answers = new Map<number, number | null>()
 
   constructor(story: Story) {
     this.story = story
@@ -73,6 +73,11 @@ export class Chapter {
         this.begins.findLastIndex((begin) => begin <= ms),
       ),
     )
+  }
+
+  /** A link to a later moment shows what its sender saw, who had answered by then. */
+  skipQuestionsBefore(ms: number): void {
+    for (const [at, begin] of this.begins.entries()) if (begin < ms) this.answers.set(at, null)
   }
 
   /** The question that waits for an answer at this time. */

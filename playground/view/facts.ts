@@ -69,9 +69,9 @@ export interface Span {
   toMs: number
 }
 
-/** A write that a resource refused, or should have refused. */
+/** A write of a leader that already has a successor. It is `unnoticed` if it arrives before the successor's first one. */
 export interface Mark {
   readonly peer: number
-  readonly kind: 'refused' | 'harmful'
+  readonly kind: 'refused' | 'harmful' | 'unnoticed'
   readonly atMs: number
 }
