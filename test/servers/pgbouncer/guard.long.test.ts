@@ -1,6 +1,6 @@
 /** The guard prepares queries on the server's connections, which a pooler in transaction mode shares among its clients. */
 import { Pool } from 'pg'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { fenceOf, postgresGuard } from '../../../src/fencing/index.ts'
@@ -51,5 +51,31 @@ it.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])(
     for (const late of await Promise.allSettled(writes()))
       expect(late).toMatchObject({ reason: { code: expect.stringMatching(/^(LEADERSHIP_LOST|MD001)$/) } })
     expect((await server.run('SELECT FROM invoices')).rows).toHaveLength(36)
+  },
+)
+
+it.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])(
+  'the short path with %j saves its round trip, and causes no error where its queries are missing',
+  async (options) => {
+    const backend = postgres({ database: server.url, leaseMs: 600_000 })
+    const pool = new Pool({ connectionString: pooler.url, max: 1 })
+    onTestFinished(async () => void (await Promise.all([backend.close(), pool.end()])))
+    const leadership = await createElection({ name: 'reports', backend }).campaign()
+    const guard = postgresGuard({ ...options, pool })
+    const client = await pool.connect()
+    client.release()
+    const errors: unknown[] = []
+    client.connection.on('errorMessage', (error) => errors.push(error))
+    const query = vi.spyOn(client, 'query')
+    const write = () => guard.transaction(leadership, () => client.query(WRITE))
+
+    for (let reset = 0; reset < 3; reset++) {
+      for (let round = 0; round < 4; round++) await write()
+      query.mockClear()
+      await write()
+      expect(query.mock.calls.map(([text]) => text.length < 1200)).toEqual([true, true, true])
+      await client.query('DISCARD ALL')
+    }
+    expect(errors).toEqual([])
   },
 )

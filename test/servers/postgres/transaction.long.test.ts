@@ -82,7 +82,7 @@ describe.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])('the guard
     const forms = [
       { text },
       { text: `/* route='/begin' */ ${text}` },
-      { text: `SET search_path = public; ${text}` },
+      { text: `SET search_path = public; ${text};\n` },
       { text, name: 'prepared' },
     ]
     const client = await pool.connect()
@@ -96,11 +96,24 @@ describe.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])('the guard
     await client.query(`BEGIN; ${text}; COMMIT`)
   })
 
+  it('protects the statements that follow it in a request without BEGIN', async () => {
+    const { election, guard, leadership, pool } = await scene()
+    const request = `SET LOCAL lock_timeout = '30s'; ${guard.sql(leadership)}; ${WRITE}`
+    await pool.query(request)
+    await leadership.resign()
+    await guard.transaction(await election.campaign(), () => undefined)
+    await expect(pool.query(request)).rejects.toMatchObject({ code: 'MD001' })
+    expect(await written()).toBe(1)
+  })
+
   it('marks and locks with prepared queries as without, and prepares them again after a reset', async () => {
     const { guard, leadership, pool } = await scene()
     const LOCKS = `SELECT classid, objid, mode FROM pg_locks WHERE pid = pg_backend_pid()
       AND (locktype = 'advisory' OR mode = 'RowShareLock') ORDER BY 1, 2`
-    const locks = () => guard.transaction(leadership, async (client) => (await client.query(LOCKS)).rows)
+    const locks = async () => {
+      const results = await pool.query(`BEGIN; ${guard.sql(leadership)}; ${LOCKS}; COMMIT`)
+      return [results].flat()[2]?.rows
+    }
     await locks()
     for (const reset of ['DEALLOCATE ALL', 'DISCARD ALL']) {
       await pool.query(reset)
@@ -136,6 +149,13 @@ describe('with the default privileges of a REST layer', () => {
     expect(await isOpen('existing')).toBe(true)
     await postgresGuard({ table: 'existing', pool }).transaction(fence, () => undefined)
     expect(await isOpen('existing')).toBe(false)
+  })
+
+  it('a table that row-level security has closed is accepted with its grants', async () => {
+    await poolOf('owner').query(`CREATE TABLE secured ${FORMER_COLUMNS};
+      ALTER TABLE secured ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON secured TO worker USING (true)`)
+    const guard = postgresGuard({ table: 'secured', pool: poolOf('worker') })
+    await expect(guard.transaction(fence, () => 'written')).resolves.toBe('written')
   })
 
   it('a leader that may not close the table is refused, with SQL that cures that', async () => {
