@@ -14,6 +14,7 @@ const benchmarks = {
   distant: { about: 'the gap after a stop, 10 ms from the store', seconds: 100 },
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
+  fencing: { about: 'fenced transactions beside plain and hand-written ones', seconds: 60 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   ticks: { about: 'one tick on 3, 30 and 300 replicas', seconds: 180 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
