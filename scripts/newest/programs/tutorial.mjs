@@ -9,23 +9,24 @@ const admin = new pg.Pool({ connectionString: database })
 const overdue = async () => (await admin.query('SELECT FROM invoices WHERE overdue')).rowCount
 await admin.query("CREATE TABLE invoices AS SELECT false AS overdue, now() - interval '1 day' AS due")
 
-const jobs = createJobs({
-  name: 'jobs',
+const prefix = 'ops.mandate'
+const shop = createJobs({
+  name: 'shop',
   timezone: 'UTC',
-  backend: postgres({ database, prefix: 'ops.mandate' }),
+  backend: postgres({ database, prefix }),
 })
 const ran = Promise.withResolvers()
 function cron(name, expression, work, options) {
   const observed = (run) => work(run).then(() => ran.resolve({ work, run }), ran.reject)
-  jobs.cron(name, expression, observed, options)
+  shop.cron(name, expression, observed, options)
 }
-// The tutorial's block takes these two from the program around it.
-Object.assign(globalThis, { database, jobs: { cron } })
+// The tutorial's block takes these from the program around it.
+Object.assign(globalThis, { database, prefix, shop: { cron } })
 await import('./fenced-job.mjs')
 
-await jobs.trigger('overdue')
+await shop.trigger('overdue')
 const { work, run } = await ran.promise
-await jobs.close()
+await shop.close()
 assert.equal(await overdue(), 1)
 
 await admin.query('UPDATE invoices SET overdue = false')

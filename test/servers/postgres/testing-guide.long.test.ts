@@ -29,7 +29,7 @@ await importWithSources(
   'fenced-job',
   [
     ...imports,
-    `function startJobs(database: string) {\n${body.join('\n')}\nreturn jobs\n}`,
+    `function startJobs(database: string) {\n${body.join('\n')}\nreturn shop\n}`,
     documentedCode('guides/testing', '## Testing a fenced job'),
   ].join('\n'),
 )
