@@ -1,17 +1,16 @@
 /** Opens connections with the application's MySQL client. Only the members that are used are declared. */
-import { connect as connectTo } from 'node:net'
 import type { Socket } from 'node:net'
 import { MandateError, messageOf } from '../../errors.ts'
-import { KEEP_ALIVE_MS, storeLookup as lookup } from '../../system/store-lookup.ts'
 import { destroySoon, POOL_HINT } from '../database/link.ts'
 import { loadMysql } from './load-client.ts'
 import type { SqlConnection } from '../database/sql-requests.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { HangingStatements } from './hanging-statements.ts'
-import { withMysqlOptions, type MysqlUrlOptions } from '../database/client-tls.ts'
+import { isTlsOptional, mysqlOptions } from '../database/client-tls.ts'
 import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 import { queryBy, withValues } from './query.ts'
 import { copierOf } from './pool.ts'
+import { openSocket, type StreamRequest } from './socket.ts'
 
 interface Field {
   buffer(): Buffer | null
@@ -89,11 +88,7 @@ const ROWS_AS_TEXT = {
 export function sourceOf(database: MysqlDatabase): ConnectionSource {
   const hanging = new HangingStatements()
   if (isUrlSource(database))
-    return {
-      isPool: true,
-      connect: async (o) =>
-        withMysqlOptions(await urlFrom(database), (options) => byUrl(options, hanging, o)),
-    }
+    return { isPool: true, connect: async (o) => byUrl(await urlFrom(database), hanging, o) }
   const client = 'promise' in database ? database.promise() : database
   if ('getConnection' in client) {
     const copy = copierOf(client)
@@ -156,31 +151,16 @@ function endingStatements(connection: Connection): Connection {
   }
 }
 
-interface Address {
-  readonly host: string
-  readonly port: number
-  readonly socketPath?: string
-}
-
 async function byUrl(
-  options: MysqlUrlOptions,
+  url: string,
   hanging: HangingStatements,
   { signal, lost }: ConnectOptions,
 ): Promise<Connection> {
+  const options = mysqlOptions(url)
   const { createConnection } = await loadMysql()
   let socket: Socket | undefined
   // `mysql2` never destroys a socket, so with an unresponsive server it would keep this process alive.
-  const stream = ({ config: { socketPath, host, port } }: { readonly config: Address }): Socket =>
-    (socket = socketPath
-      ? connectTo(socketPath)
-      : connectTo({
-          host,
-          port,
-          lookup,
-          noDelay: true,
-          keepAlive: true,
-          keepAliveInitialDelay: KEEP_ALIVE_MS,
-        }))
+  const stream = (request: StreamRequest): Socket => (socket = openSocket(request, isTlsOptional(url)))
   const giveUp = (): void => void socket?.destroy(signal.reason as Error)
   const closed = async (): Promise<void> => {
     if (socket?.closed === false) await new Promise((resolve) => socket?.once('close', resolve))

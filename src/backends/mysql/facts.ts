@@ -1,6 +1,7 @@
 import type { StoreFacts } from '../../contract/store-facts.ts'
-import { withMysqlOptions } from '../database/client-tls.ts'
+import { isTlsOptional, mysqlOptions } from '../database/client-tls.ts'
 import { loadMysql } from './load-client.ts'
+import { openSocket, type StreamRequest } from './socket.ts'
 
 const CACHED_LOGIN = {
   name: 'login',
@@ -10,9 +11,8 @@ const CACHED_LOGIN = {
 
 export async function mysqlFacts(uri: string): Promise<StoreFacts> {
   const { createConnection } = await loadMysql()
-  const connection = await withMysqlOptions(uri, (options) =>
-    createConnection({ ...options, connectTimeout: 3000 }),
-  )
+  const stream = (request: StreamRequest) => openSocket(request, isTlsOptional(uri))
+  const connection = await createConnection({ ...mysqlOptions(uri), stream, connectTimeout: 3000 })
   try {
     const [rows] = await connection.query('select version() version, unix_timestamp(now(3)) * 1000 ms')
     const [row] = rows as { readonly version: string; readonly ms: string }[]

@@ -1,4 +1,6 @@
-import { describe, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { mysql } from '../../../src/backends/mysql.ts'
+import { mysqlFacts } from '../../../src/backends/mysql/facts.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
 import { testDemandedTls, testPreferredTls, testUrlTls, type Start } from '../url-tls.ts'
 
@@ -14,6 +16,23 @@ const demanding =
     if (files) await (await server.client()).query(statement)
     return urlOf(server.address)
   }
+
+it('abandons no handshake with sslmode=prefer, which the server would count against the host', async () => {
+  const server = await MysqlServer.start('--loose-skip-ssl', '--tls-version=')
+  onTestFinished(() => server.close())
+  const admin = await server.client()
+  const connections = async (): Promise<number> => {
+    const [rows] = await admin.query("SHOW GLOBAL STATUS LIKE 'Connections'")
+    return Number((rows as { Value: string }[])[0]?.Value)
+  }
+  const before = await connections()
+  const database = `mysql://mandate:wrong@${server.address}/app?sslmode=prefer`
+  const backend = mysql({ database })
+  onTestFinished(() => backend.close())
+  await expect(backend.listElections!()).rejects.toMatchObject({ code: 'UNAUTHORIZED' })
+  await expect(mysqlFacts(database)).rejects.toThrow('Access denied')
+  expect(await connections()).toBe(before + 2)
+})
 
 const forAccount = demanding('ALTER USER mandate REQUIRE SSL')
 testUrlTls(forAccount)
