@@ -8,5 +8,13 @@ export interface StoreFacts {
   /** The connections that this client's login has open, and the login's own limit. */
   readonly connections?: { readonly login: string; readonly open: number; readonly limit: number | null }
   /** Problems that a test election would not reveal. Each becomes a failed check. */
-  readonly problems?: readonly { readonly name: string; readonly found: string; readonly fix: string }[]
+  readonly problems?: readonly Finding[]
+  /** What could not be checked. Each becomes a check that passes with a warning. */
+  readonly warnings?: readonly Finding[]
+}
+
+interface Finding {
+  readonly name: string
+  readonly found: string
+  readonly fix: string
 }

@@ -2,21 +2,37 @@ import type { StoreFacts } from '../../contract/store-facts.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { redisOptions } from '../database/client-tls.ts'
 import { loadIoRedis } from './client-of-url.ts'
+import { unlessRefused } from './failures.ts'
+import { evictionIn } from './features.ts'
+
+const HIDDEN_EVICTION = {
+  name: 'eviction',
+  found: 'could not look: the server does not report its maxmemory-policy to this user',
+  fix: "check in your provider's settings that eviction is off, or limited to keys with a TTL",
+}
 
 export async function redisFacts(url: string, signal: AbortSignal): Promise<StoreFacts> {
   const Redis = await loadIoRedis()
   const { address, options } = redisOptions(url)
-  const client = new Redis(address, { ...options, lazyConnect: true, retryStrategy: () => null })
+  const client = new Redis(address, {
+    ...options,
+    lazyConnect: true,
+    enableReadyCheck: false,
+    retryStrategy: () => null,
+  })
   client.on('error', () => undefined)
   try {
-    const [info, [seconds]] = await settledOrAborted(
-      Promise.all([client.info('server'), client.time()]),
+    const ask = (...[command, ...words]: [string, ...string[]]) =>
+      unlessRefused(client.call(command, ...words))
+    const [server, memory, time] = await settledOrAborted(
+      Promise.all([ask('INFO', 'server'), ask('INFO', 'memory'), ask('TIME')]),
       signal,
     )
     // Valkey also reports the version of Redis that it was forked from.
     const [, product, version] =
-      /(valkey)_version:(\S+)/.exec(info) ?? /(redis)_version:(\S+)/.exec(info) ?? []
-    return { product, version, wallMs: Number(seconds) * 1000 + 500 }
+      /(valkey)_version:(\S+)/.exec(String(server)) ?? /(redis)_version:(\S+)/.exec(String(server)) ?? []
+    const wallMs = Array.isArray(time) ? Number(time[0]) * 1000 + 500 : undefined
+    return { product, version, wallMs, warnings: evictionIn(memory) === undefined ? [HIDDEN_EVICTION] : [] }
   } finally {
     client.disconnect()
   }

@@ -58,7 +58,7 @@ export function failureOf(error: unknown, prefix: string): unknown {
       cause,
     )
   if (isRedisError(message, 'no-permission')) {
-    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +evalsha +publish +subscribe +time +info +select +ping`
+    const rights = `~{${prefix}}:* &{${prefix}}:* +@hash +eval +evalsha +publish +subscribe +time +info +client|info +select +ping`
     const ofCluster = /cluster|asking/i.test(message) ? ' +cluster|slots +cluster|info +asking' : ''
     const ofSentinel = /channel|psubscribe|sentinel/i.test(message)
       ? '. If this is a sentinel, see "Permissions" in docs/backends/redis.md'

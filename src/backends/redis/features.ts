@@ -11,13 +11,20 @@ export interface Features {
   readonly canPublish: boolean
   /** False if EVALSHA is refused, as for a user who has only `+eval`. */
   readonly takesHashes: boolean
-  /** The `maxmemory-policy`, if memory is limited and the server reports it. */
+  /** See `evictionIn`. */
   readonly eviction: string | undefined
 }
 
 export function identityIn(info: unknown): string | null {
   const id = /master_replid:(\w+)/.exec(String(info))?.[1]
   return id === undefined || /^0+$/.test(id) ? null : id
+}
+
+/** The eviction policy that applies according to `INFO memory`, or undefined if the server does not tell. */
+export function evictionIn(info: unknown): string | undefined {
+  return /^maxmemory:0\s*$/m.test(String(info))
+    ? 'noeviction'
+    : /maxmemory_policy:(\S+)/.exec(String(info))?.[1]
 }
 
 export async function featuresOf(
@@ -37,12 +44,11 @@ export async function featuresOf(
       (error: unknown) => isRedisError(error, 'unknown-script'),
     ),
   ])
-  const isLimited = /maxmemory:[1-9]/.test(String(memory))
   return {
     identity: identityIn(info) !== null ? 'script' : identityIn(outerInfo) !== null ? 'command' : 'none',
     time: time === undefined ? 'command' : 'script',
     canPublish: published !== undefined,
     takesHashes,
-    eviction: isLimited ? /maxmemory_policy:(\S+)/.exec(String(memory))?.[1] : undefined,
+    eviction: evictionIn(memory),
   }
 }

@@ -8,11 +8,13 @@ import { isUrlSource, urlFrom } from '../database/url-source.ts'
 import type { RedisDatabase } from './clients.ts'
 
 /**
- * An `allkeys` policy drops single keys. If it takes a leader's row but leaves the store's, a new process sees no sign
- * of a loss, and leads at once. If it takes a job's record, the latest tick runs again. @throws INVALID_OPTIONS
+ * Eviction drops single keys. If it takes a leader's row but leaves the store's, a new process sees no sign of a loss,
+ * and leads at once. If it takes a job's record, the latest tick runs again. Our keys have no TTL, so Redis's `volatile`
+ * policies spare them. Other servers have policies of their own, and Upstash's `optimistic-volatile` does not, so we
+ * accept only the known ones. @throws INVALID_OPTIONS
  */
 export async function checkEviction(policy: string | undefined, database: RedisDatabase): Promise<void> {
-  if (policy?.startsWith('allkeys') !== true) return
+  if (policy === undefined || /^(noeviction$|volatile-)/.test(policy)) return
   const url = isUrlSource(database) ? DatabaseUrl.parse(await urlFrom(database)) : undefined
   if (url?.keys().get('accept-eviction') === 'true') return
   const message =

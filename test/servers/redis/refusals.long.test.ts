@@ -1,4 +1,5 @@
 /** The errors for Redis' refusals. */
+import { readFileSync } from 'node:fs'
 import { Redis } from 'ioredis'
 import OldestRedis from 'ioredis-oldest'
 import { createClient } from 'redis'
@@ -6,6 +7,7 @@ import { createClient as createOldestClient } from 'redis-oldest'
 import { afterEach, expect, it } from 'vitest'
 import type { Backend, BackgroundFailure } from '../../../src/contract/backend.ts'
 import { redis, type RedisDatabase } from '../../../src/backends/redis.ts'
+import { storeChecks } from '../../../src/cli/commands/doctor/store.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { createJobs } from '../../../src/jobs/index.ts'
 import { eventually } from '../../integration/loopback.ts'
@@ -126,6 +128,29 @@ it.each<[string, (url: string) => Promise<RedisDatabase & Selecting>]>([
   await expect(leadOnce(backend)).rejects.toThrow(/selected database 2, .* in database 1/)
   await database.select(1)
   expect(await leadOnce(backend)).toBe('led')
+})
+
+it("notices a selected database with the manual's ACL", async () => {
+  const server = await serverWith()
+  const [, rights = ''] =
+    /^ACL SETUSER billing (.*)$/m.exec(readFileSync('docs/backends/redis.md', 'utf8')) ?? []
+  await server.operator.call('ACL', 'SETUSER', 'billing', ...rights.split(' '))
+  const database = await createClient({ url: `redis://billing:PASSWORD@${server.address}` }).connect()
+  open.push({ close: () => database.quit() })
+  await database.select(3)
+  await expect(leadOnce(backendAt(database, 500))).rejects.toThrow('selected database 3')
+})
+
+it('doctor says when it could not look at the eviction policy', async () => {
+  const server = await serverWith()
+  await server.operator.call('ACL', 'SETUSER', 'blind', 'on', '>secret', '+@all', '-info')
+  const evictionAt = async (url: string) =>
+    (await storeChecks({ type: 'redis', url })).find(({ name }) => name === 'eviction')
+  expect(await evictionAt(server.url)).toBeUndefined()
+  expect(await evictionAt(`redis://blind:secret@${server.address}`)).toMatchObject({
+    ok: true,
+    found: expect.stringContaining('could not look'),
+  })
 })
 
 it("starts on Redis's default settings, also as valkey://, and works with a full memory", async () => {

@@ -33,10 +33,11 @@ export async function storeChecks(description: BackendDescription): Promise<read
   if (requesting === undefined) return []
   // The SQL clients ignore abort signals, so the wait has to be bounded here.
   const facts = await settledOrAborted(requesting, signal).catch(() => undefined)
-  const { version, wallMs = Number.NaN, problems = [], connections } = facts ?? {}
+  const { version, wallMs = Number.NaN, problems = [], warnings = [], connections } = facts ?? {}
   const checks = version === undefined ? [] : [versionCheck(description, version, facts?.product)]
   if (connections !== undefined) checks.push(connectionsCheck(connections))
   for (const { name, found, fix } of problems) checks.push(bad(name, found, fix))
+  for (const { name, found, fix } of warnings) checks.push({ ...good(name, `warning: ${found}`), fix })
   if (Number.isNaN(wallMs)) return checks
   const aheadS = Math.round((Date.now() - wallMs) / 1000)
   const found = `the clock of this machine is ${Math.abs(aheadS)} s ${aheadS < 0 ? 'behind' : 'ahead of'} that of ${description.type}`
