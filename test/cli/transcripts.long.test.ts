@@ -26,7 +26,7 @@ async function closedAddress(): Promise<string> {
 /** Removes what depends on the machine: its own checks, durations, ids, and therefore the widths of tables. */
 function withoutMachine(output: string): string {
   return output
-    .replaceAll(/^(drain|clock|descriptors) .*\n/gm, '')
+    .replaceAll(/^(drain|time zones|clock|descriptors) .*\n/gm, '')
     .replaceAll(/ in \d+ ms/g, ' in N ms')
     .replaceAll(/(?<=cluster )[\da-f]{16}/g, 'ID')
     .replaceAll(/(?<=\S) {2,}/g, '  ')

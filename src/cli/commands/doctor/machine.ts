@@ -52,6 +52,13 @@ export function clockOffsetMs(wallMs = () => Date.now(), steadyMs = () => perfor
   return best.offsetMs
 }
 
+/** Replicas whose data disagree about a zone run its jobs at different times, and so twice. Bun and Deno may not tell. */
+export function timeZones(version = process.versions['tz']): Check {
+  const found =
+    version === undefined ? 'this runtime does not tell the version of its data' : `data of ${version}`
+  return good('time zones', `${found}; all replicas with cron jobs should have the same`)
+}
+
 export async function descriptors(): Promise<Check | undefined> {
   // Only Linux has this file.
   const limits = await readFile('/proc/self/limits', 'utf8').catch(() => '')
