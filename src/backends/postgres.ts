@@ -3,6 +3,7 @@
  *
  * @module
  */
+import { parseTableName, tableSql } from '../clients/postgres/sql-text.ts'
 import type { Backend, BackendCapabilities } from '../contract/backend.ts'
 import {
   checkDatabase,
@@ -10,12 +11,12 @@ import {
   databaseRule,
   checkSchemaPrefix,
   defineDatabase,
-  SQL_PREFIX,
 } from './database/define-database.ts'
 import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions, TableEnv } from './database/define-database.ts'
-import { sourceOf } from './postgres/clients.ts'
+import { checkNoPipeline, sourceOf } from './postgres/clients.ts'
 import type { PostgresDatabase } from './postgres/clients.ts'
+import { PREFIX, TableLocation } from './postgres/location.ts'
 import { migrationFor } from './postgres/schema.ts'
 import { PostgresTable } from './postgres/table.ts'
 
@@ -26,10 +27,15 @@ export interface PostgresOptions extends DatabaseOptions {
   /**
    * A URL or a function that returns one (requires the `pg` package), a `pg` `Pool` or connected `Client`, or a
    * postgres.js instance. A pool only provides the settings for Mandate's own connection. A `Client` is not reconnected
-   * if it breaks.
+   * if it breaks, and must not use `pipeline: true`.
    */
   readonly database: PostgresDatabase
-  /** The prefix of the table names, which may begin with a schema: `ops.mandate`. A missing schema is created. @default 'mandate' */
+  /**
+   * The prefix of the table names, which may begin with a schema: `ops.mandate`, `pr-123.mandate`, or in double quotes
+   * any other. A missing schema is created. Without one, the backend keeps to the schema in which its `search_path`
+   * first finds the tables.
+   * @default 'mandate'
+   */
   readonly prefix?: string | undefined
 }
 
@@ -44,7 +50,7 @@ const RULES = {
     [['unsafe', 'listen'], 'totalCount', 'processID'],
     'a postgres:// URL or a function that returns one, a pg Pool or Client, or a postgres.js instance, but not that of reserve() or begin()',
   ),
-  prefix: SQL_PREFIX,
+  prefix: PREFIX,
 }
 
 /**
@@ -55,9 +61,11 @@ const RULES = {
  */
 export function postgres(options: PostgresOptions): Backend {
   checkDatabase(options, RULES)
-  const { prefix = 'mandate' } = options
+  checkNoPipeline(options.database)
+  const location = new TableLocation(options.prefix ?? 'mandate')
   const database = withCallersContext(options.database)
-  const create = (o: TableEnv): PostgresTable => new PostgresTable(sourceOf(database, o.connectMs), prefix, o)
+  const create = (o: TableEnv): PostgresTable =>
+    new PostgresTable(sourceOf(database, o.connectMs), location, o)
   return defineDatabase(options, create, postgresCapabilities)
 }
 
@@ -67,5 +75,6 @@ export function postgres(options: PostgresOptions): Backend {
  */
 export function postgresSchema(prefix = 'mandate'): string {
   checkSchemaPrefix(prefix)
-  return `${migrationFor(prefix).join(';\n')};`
+  const parsed = parseTableName(prefix)
+  return `${migrationFor(parsed === undefined ? prefix : tableSql(parsed)).join(';\n')};`
 }

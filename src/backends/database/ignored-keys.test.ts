@@ -1,3 +1,4 @@
+import { Pool } from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { readerOf } from '../../cli/diagnosis/read-only-backend.ts'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
@@ -19,6 +20,9 @@ function campaignOn(backend: Backend<Guarantee>): Promise<unknown> {
 describe.each([
   ['postgres://127.0.0.1:1/shop?prefix=ops.mandate', postgres],
   ['postgres://127.0.0.1:1/shop?schema=staging', postgres],
+  ['postgres://127.0.0.1:1/shop?search_path=staging,public', postgres],
+  ['postgres://127.0.0.1:1/shop?currentSchema=staging', postgres],
+  ['postgres://127.0.0.1:1/shop?schema=staging&options=-c%20search_path%3Dother', postgres],
   ['mysql://127.0.0.1:1/shop?prefix=shop', mysql],
   ['mongodb://127.0.0.1:1/shop?prefix=shop', mongodb],
   ['redis://127.0.0.1:1/staging', redis],
@@ -40,6 +44,25 @@ it('backendFromUrl refuses at once, and a reading command only if it campaigns',
   await expect(backendFromUrl(`${url}&prefix=mandate`)).resolves.toBeDefined()
   const backend = await readerOf({ type: 'postgres', url })
   await expect(campaignOn(backend)).rejects.toThrow(KEEPS_FIRST)
+})
+
+it.each([
+  ['schema=pr-123', 'pr-123.mandate'],
+  ['search_path=%22$user%22,%20%22v1.2%22', '"v1.2".mandate'],
+  ['prefix=ops.mandate', 'ops.mandate'],
+])('the URL of a pool with %s is refused, and the prefix that it suggests is accepted', (query, prefix) => {
+  const database = new Pool({ connectionString: `postgres://127.0.0.1:1/shop?${query}` })
+  expect(() => postgres({ database })).toThrow(KEEPS_FIRST)
+  expect(() => postgres({ database })).toThrow(`first, and pass prefix: '${prefix}'`)
+  expect(() => postgres({ database, prefix })).not.toThrow()
+})
+
+it("refuses a prefix after a second '?', unless it is the one in effect", async () => {
+  const url = 'redis://127.0.0.1:1?family=0?prefix='
+  const advice = /remove '\?prefix=shop'.*stop all replicas first, and write '&prefix=shop'/
+  expect(() => redis({ database: `${url}shop` })).toThrow(advice)
+  await expect(backendFromUrl(`${url}shop`, { logger: { warn() {} } })).rejects.toThrow(advice)
+  expect(() => redis({ database: `${url}mandate` })).not.toThrow()
 })
 
 it('refuses a URL that prefers TLS where it cannot be negotiated', () => {
@@ -66,6 +89,8 @@ it.each([
     postgres,
     'postgresql://app:pw@ep-1-pooler.example/neondb?sslmode=require&channel_binding=require',
   ],
+  ['pgx', postgres, 'postgres://app:pw@db.example/shop?search_path=public,extensions'],
+  ['Prisma beside pg', postgres, 'postgres://db.example/shop?schema=shop&options=-c%20search_path%3Dshop'],
   ['Neon without SNI', postgres, 'postgres://app:pw@ep-1.example/neondb?options=endpoint%3Dep-1'],
   ['Supabase', postgres, 'postgresql://postgres.abcd:pw@pooler.example:6543/postgres?pgbouncer=true'],
   ['Cloud SQL', postgres, 'postgres://app:pw@/shop?host=/cloudsql/project:region:instance'],

@@ -3,6 +3,7 @@
  * move an upgraded replica away from those that still run, and both would lead. So such a URL is refused, until `prefix`
  * says where the elections belong.
  */
+import { formatTableName } from '../../clients/postgres/sql-text.ts'
 import { MandateError } from '../../errors.ts'
 import { DatabaseUrl } from '../../input/database-url.ts'
 import { tlsOf } from '../../input/url-tls.ts'
@@ -17,24 +18,62 @@ const MOVE = 'To move them, stop all replicas first'
 const invalid = (message: string): MandateError =>
   new MandateError('INVALID_OPTIONS', message, { option: 'database' })
 
-/** @throws INVALID_OPTIONS */
-export function checkUrl(text: string, prefix: string | undefined): void {
-  const url = DatabaseUrl.parse(text)
+/** The option as a message suggests it, ready to be pasted into code. */
+export const prefixOption = (prefix: string): string => `prefix: '${prefix.replaceAll(/['\\]/g, '\\$&')}'`
+
+/** The settings of a `pg` pool. */
+interface PoolSettings {
+  readonly connectionString?: unknown
+  readonly options?: unknown
+}
+
+/** Checks a URL, or the URL of a pool. Other values of `database` pass. @throws INVALID_OPTIONS */
+export function checkUrl(database: unknown, prefix: string | undefined): void {
+  const pool = Reflect.get(Object(database) as object, 'options') as PoolSettings | undefined
+  const text = pool?.connectionString ?? database
+  const url = typeof text === 'string' ? DatabaseUrl.parse(text) : undefined
   if (url === undefined) return
-  const problem = (prefix === undefined ? ignoredPlace(url) : undefined) ?? ignoredTls(url)
+  const problem = (prefix === undefined ? ignoredPlace(url, pool) : undefined) ?? ignoredTls(url)
   if (problem !== undefined) throw invalid(problem)
 }
 
-function ignoredPlace(url: DatabaseUrl): string | undefined {
-  const { prefix, schema } = Object.fromEntries(url.keys())
+function ignoredPlace(url: DatabaseUrl, pool: PoolSettings | undefined): string | undefined {
+  const prefix = url.keys().get('prefix')
   if (prefix === 'mandate') return undefined
   if (prefix)
-    return `prefix=${prefix} in the URL applies only to the CLI and backendFromUrl(), which would elect other leaders. ${KEEP}. ${MOVE}, and pass prefix: '${prefix}'`
-  if (url.scheme.startsWith('postgres') && schema && schema !== 'public')
-    return `schema=${schema} in the URL does not apply to elections, so all schemas would share their leaders. ${KEEP_IN_URL}. ${MOVE}, and use the prefix '${schema}.mandate'`
+    return `prefix=${prefix} in the URL applies only to the CLI and backendFromUrl(), which would elect other leaders. ${KEEP}. ${MOVE}, and pass ${prefixOption(prefix)}`
   if (url.scheme.startsWith('redis') && !/^\d*\/?$/.test(url.path()))
     return `the path of a Redis URL is the number of a database, so text in it does not keep applications apart. ${KEEP_IN_URL}. ${MOVE}, and give each application its own prefix`
+  return lostPrefix(url) ?? (url.scheme.startsWith('postgres') ? ignoredSchema(url, pool) : undefined)
+}
+
+/** Appending `?prefix=shop` to a URL that has a query makes it part of the previous value. */
+function lostPrefix(url: DatabaseUrl): string | undefined {
+  const [, prefix = 'mandate'] = /\?.*\?prefix=([^&?]+)/s.exec(url.reveal()) ?? []
+  if (prefix === 'mandate') return undefined
+  return `prefix=${prefix} has no effect after a second '?' in the URL. To keep the elections where they are, remove '?prefix=${prefix}'. ${MOVE}, and write '&prefix=${prefix}'`
+}
+
+/** The spellings of Prisma, of Postgres.js and pgx, and of JDBC. `pg` reads none of them. */
+const SCHEMA_KEYS = ['schema', 'search_path', 'currentSchema']
+
+function ignoredSchema(url: DatabaseUrl, pool: PoolSettings | undefined): string | undefined {
+  const keys = url.keys()
+  // Applications that share one URL between Prisma and `pg` repeat the schema in the startup options, which do apply.
+  const startup = String(keys.get('options') ?? pool?.options ?? process.env['PGOPTIONS'])
+  const chosen = firstSchemaIn(/search_path=(\S+)/.exec(startup)?.[1])
+  for (const key of SCHEMA_KEYS) {
+    const schema = firstSchemaIn(keys.get(key) ?? undefined)
+    if (schema === 'public' || schema === chosen) continue
+    const prefix = formatTableName({ schema, name: 'mandate' })
+    return `${key}=${schema} in the URL does not apply to elections, so all schemas would share their leaders. ${KEEP_IN_URL}. ${MOVE}, and pass ${prefixOption(prefix)}`
+  }
   return undefined
+}
+
+function firstSchemaIn(path = ''): string {
+  const schemas = path.split(',').map((schema) => schema.trim().replace(/^"(.*)"$/, '$1'))
+  return schemas.find((schema) => schema !== '' && schema !== '$user') ?? 'public'
 }
 
 /** These servers do not offer TLS on a plain connection, so a client cannot just prefer it. */

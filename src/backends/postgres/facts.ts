@@ -1,8 +1,8 @@
+import { formatTableName } from '../../clients/postgres/sql-text.ts'
 import type { StoreFacts } from '../../contract/store-facts.ts'
 import { pgOptions } from '../database/client-tls.ts'
-import { SQL_PREFIX } from '../database/define-database.ts'
 import { loadPg } from './load-client.ts'
-import { schemaFor } from './schema.ts'
+import { PREFIX, searchesFor, TableLocation } from './location.ts'
 
 /** The server does not apply a connection limit to superusers. */
 const FACTS = `SELECT current_setting('server_version') AS version, extract(epoch FROM clock_timestamp()) * 1000 AS ms,
@@ -21,10 +21,11 @@ export async function postgresFacts(url: string, prefix = 'mandate'): Promise<St
     const [row] = (await client.query(FACTS)).rows as [FactsRow]
     const { version, ms, login, open, limit } = row
     // The prefix becomes part of the query, and `doctor` asks for the facts even if the backend refuses it.
-    const [isPrefix] = SQL_PREFIX
-    const found = isPrefix(prefix)
-      ? (await client.query<{ schema: string }>(schemaFor(prefix).sets)).rows
-      : []
+    const [isPrefix] = PREFIX
+    const found =
+      isPrefix(prefix) && !prefix.includes('.')
+        ? (await client.query<{ schema: string }>(searchesFor(new TableLocation(prefix)).sets)).rows
+        : []
     const sets = found.map(({ schema }) => schema)
     const problems = sets.length > 1 ? [severalSets(sets, prefix)] : []
     return { version, wallMs: Number(ms), connections: { login, open, limit }, problems }
@@ -37,6 +38,6 @@ function severalSets(schemas: readonly string[], prefix: string) {
   return {
     name: 'tables',
     found: `the schemas ${schemas.join(', ')} each have their own tables and leaders, and only the search_path chooses between them`,
-    fix: `to stay in ${schemas[0]}, set the prefix ${schemas[0]}.${prefix}. To join them, stop all replicas first, and give them all the same schema in their prefix`,
+    fix: `to stay in ${schemas[0]}, set the prefix ${formatTableName({ schema: schemas[0], name: prefix })}. To join them, stop all replicas first, and give them all the same schema in their prefix`,
   }
 }

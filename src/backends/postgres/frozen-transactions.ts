@@ -7,6 +7,7 @@ import { isMandateError, MandateError } from '../../errors.ts'
 import { REMEDY, staleTransactions, terminate } from '../../fencing/postgres/stale-transactions.ts'
 import type { Call, RowVersion } from '../database/election-table.ts'
 import type { SqlRequests } from '../database/sql-requests.ts'
+import type { TableLocation } from './location.ts'
 import { tablesOf } from './schema.ts'
 
 /** A row that has not been found locked for this long is forgotten. */
@@ -22,14 +23,14 @@ interface Blockage {
 export class FrozenTransactions {
   readonly #sql: SqlRequests
   readonly #env: BackendEnv
-  readonly #statement: string
+  readonly #location: TableLocation
   readonly #blockages = new Map<string, Blockage>()
   #hasReported = false
 
-  constructor(sql: SqlRequests, env: BackendEnv, prefix: string) {
+  constructor(sql: SqlRequests, env: BackendEnv, location: TableLocation) {
     this.#sql = sql
     this.#env = env
-    this.#statement = statementFor(prefix)
+    this.#location = location
   }
 
   /**
@@ -48,7 +49,7 @@ export class FrozenTransactions {
       return { name, token: String(token), over_ms: nowMs - sinceMs }
     })
     try {
-      await this.#sql.ask(this.#statement, [JSON.stringify(given), session], o)
+      await this.#sql.ask(statementFor(this.#location.sql), [JSON.stringify(given), session], o)
     } catch (cause) {
       if (!isMandateError(cause, 'FORBIDDEN') || this.#hasReported) return
       this.#hasReported = true

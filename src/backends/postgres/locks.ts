@@ -3,7 +3,8 @@
  * connection uses its own lock key, because the server may be slow to notice that an earlier connection is gone.
  */
 import { LOCK_WAIT_S } from '../database/lock-wait.ts'
-import { channelOf, tablesOf } from './schema.ts'
+import type { TableLocation } from './location.ts'
+import { tablesOf } from './schema.ts'
 
 /** $1: session ids, with spaces between them. */
 export const LOCK = `SELECT pg_advisory_lock(hashtext(id), pg_backend_pid()) FROM unnest(string_to_array($1, ' ')) id`
@@ -26,9 +27,8 @@ export const graceMsFor = (loginMs: number, roundTripMs: number): number =>
  * works even if the sender has died as well. Does nothing if the leader holds no lock. Answers with the notifications
  * that were sent, one per line.
  */
-export function awaitLeaderDeathSql(prefix: string, id: string, graceMs: number): string {
-  const { election } = tablesOf(prefix)
-  const channel = channelOf(prefix)
+export function awaitLeaderDeathSql({ sql, channel }: TableLocation, id: string, graceMs: number): string {
+  const { election } = tablesOf(sql)
   return `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 SELECT set_config('lock_timeout', '${LOCK_WAIT_S}s', true), set_config('statement_timeout', '0', true),
   (SELECT set_config('transaction_timeout', '0', true) WHERE current_setting('transaction_timeout', true) <> '0'),

@@ -37,13 +37,17 @@ export function formatTableName({ schema, name }: TableName): string {
   return `${PLAIN_SCHEMA.test(schema) ? schema : inDoubleQuotes(schema)}.${name}`
 }
 
-/** Quotes an identifier. Signs that could end a string around it, or pass for a placeholder, become Unicode escapes. */
-export function identifier(name: string): string {
-  const quoted = inDoubleQuotes(name)
+/** Signs that could end a string, or pass for a placeholder, become Unicode escapes. */
+function enclosed(text: string, enclose: (text: string) => string): string {
   const escape = (sign: string): string => `!${sign.charCodeAt(0).toString(16).padStart(4, '0')}`
-  const escaped = quoted.replaceAll(/[!$%':;?\\\p{Cc}]/gu, escape)
-  return escaped === quoted ? quoted : `U&${escaped} UESCAPE '!'`
+  const escaped = text.replaceAll(/[!$%':;?\\\p{Cc}]/gu, escape)
+  return escaped === text ? enclose(text) : `U&${enclose(escaped)} UESCAPE '!'`
 }
+
+export const identifier = (name: string): string => enclosed(name, inDoubleQuotes)
+
+/** A name as a string, for comparing it with those in the catalog. */
+export const nameLiteral = (name: string): string => enclosed(name, quote)
 
 /** The name as SQL. It ends with the bare name, so a suffix such as `_store` may be appended. */
 export const tableSql = ({ schema, name }: TableName): string =>

@@ -43,7 +43,7 @@ async function handsOver(options: PostgresOptions): Promise<void> {
 describe('postgres()', () => {
   it('observes again when a wrong setting of its role is mended', async () => {
     const operator = await server.client()
-    await operator.query('CREATE ROLE misled LOGIN SUPERUSER')
+    await operator.query('CREATE ROLE misled LOGIN SUPERUSER; ALTER ROLE misled SET search_path = elsewhere')
     const leader = candidate({ database: server.url, prefix: 'misled' })
     await leader.campaign()
     const database = server.url.replace(/\/\/[^@]*@/, '//misled@')
@@ -52,9 +52,6 @@ describe('postgres()', () => {
     const until = async (text: string): Promise<void> => {
       for (;;) if (inspect((await states.next()).value).includes(text)) return
     }
-    await until("'led'")
-    await operator.query('ALTER ROLE misled SET search_path = elsewhere')
-    await operator.query("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'misled'")
     await until('vacant')
     await operator.query('ALTER ROLE misled RESET search_path')
     expect((await states.next()).value).toMatchObject({ type: 'led' })

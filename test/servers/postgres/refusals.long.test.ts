@@ -1,4 +1,6 @@
 /** Setups in which the tables would be open to a REST API, or exist twice. */
+import { Client } from 'pg'
+import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
 import { postgresFacts } from '../../../src/backends/postgres/facts.ts'
@@ -79,6 +81,66 @@ describe('the roles of a REST layer', () => {
     await server.run(`GRANT ALL ON ${tablesOf(prefix)} TO ${grantee}`)
     await expect(leadOnce(backend)).resolves.toBe('led')
   })
+
+  it.each([
+    ['one of them', 'policy_anon', 'FOR SELECT TO anon USING (true)'],
+    ['everybody', 'policy_public', 'FOR INSERT WITH CHECK (true)'],
+  ])('are not kept out by row-level security whose policy admits %s', async (_, prefix, policy) => {
+    await createOpen(prefix, 'anon, member')
+    for (const table of tablesOf(prefix).split(', '))
+      await server.run(
+        `ALTER TABLE ${table} ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON ${table} TO member USING (true)`,
+      )
+    await server.run(`CREATE POLICY open ON ${prefix}_election ${policy}`)
+    await expect(leadOnce(backendOf('member', prefix))).rejects.toThrow(
+      `ON public.${prefix}_election FROM anon`,
+    )
+  })
+})
+
+it('refuses a shared Client that pipelines', () => {
+  const database = Object.assign(new Client(server.url), { pipeline: true })
+  expect(() => postgres({ database })).toThrow('without `pipeline: true`')
+})
+
+describe('a search_path that changes', () => {
+  function sharedSession(prefix: string) {
+    const sql = postgresJs(server.url, { max: 1, onnotice() {} })
+    const backend = postgres({ database: sql, prefix, leaseMs: 2000, onBackgroundFailure() {} })
+    onTestFinished(() => backend.close().then(() => sql.end()))
+    return { backend, move: () => sql.unsafe('SET search_path TO worker') }
+  }
+
+  const schemasWith = async (prefix: string): Promise<readonly unknown[]> =>
+    (await server.run(`SELECT schemaname FROM pg_tables WHERE tablename = '${prefix}_election'`)).rows
+
+  it('moves no backend that has found its tables, also after it has reconnected or they were dropped', async () => {
+    const { backend, move } = sharedSession('stays')
+    const election = createElection({ name: 'billing', backend })
+    const { token } = await election.campaign()
+    await move()
+    expect(await election.current()).toMatchObject({ leader: { token } })
+    await election.close()
+    await leadOnce(backend)
+    await server.run(`DROP TABLE ${tablesOf('stays')}`)
+    await leadOnce(backend)
+    expect(await schemasWith('stays')).toEqual([{ schemaname: 'public' }])
+  })
+
+  it('gives a new backend no set of its own', async () => {
+    await server.run(postgresSchema('late'))
+    const { backend, move } = sharedSession('late')
+    await move()
+    await expect(leadOnce(backend)).rejects.toThrow("give all processes prefix: 'public.late'")
+  })
+
+  it('leaves no second set behind tables that were moved', async () => {
+    const { backend } = sharedSession('moved')
+    await leadOnce(backend)
+    for (const table of tablesOf('moved').split(', '))
+      await server.run(`ALTER TABLE ${table} SET SCHEMA worker`)
+    await expect(leadOnce(backend)).rejects.toThrow("give all processes prefix: 'worker.moved'")
+  })
 })
 
 describe('tables that only the search_path separates', () => {
@@ -89,6 +151,16 @@ describe('tables that only the search_path separates', () => {
       message: expect.stringMatching(/prefix: 'public\.twice'.*prefix: 'worker\.twice'/),
     })
     await expect(leadOnce(backendOf('owner', 'public.twice'))).resolves.toBe('led')
+  })
+
+  it.each(['pr-123', "o'brien 1.2"])('get advice that works for the schema %s', async (role) => {
+    await server.run(
+      `CREATE ROLE "${role}" LOGIN; CREATE SCHEMA AUTHORIZATION "${role}"; ${postgresSchema('worker.advised')}`,
+    )
+    const refusal = await leadOnce(backendOf(encodeURIComponent(role), 'advised')).catch(String)
+    const [, prefix = ''] = /pass prefix: '(.*?)'\. /.exec(String(refusal)) ?? []
+    await leadOnce(backendOf(encodeURIComponent(role), prefix.replaceAll("\\'", "'")))
+    await server.run(`DROP TABLE "${role}".advised_store`)
   })
 
   it('are not created by two roles that start at the same moment', async () => {

@@ -2,6 +2,7 @@
 import type { Client } from 'pg'
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
+import { TableLocation } from '../../../src/backends/postgres/location.ts'
 import { awaitLeaderDeathSql } from '../../../src/backends/postgres/locks.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { fenceOf } from '../../../src/fencing/guard.ts'
@@ -136,7 +137,7 @@ describe('postgres() in token mode', () => {
   it('does not take a leader for dead that holds no lock, as behind a pooler', async () => {
     await candidate(server.address)('any', 'time').campaign()
     await client.query(`INSERT INTO mandate_election VALUES ('pooled', 7, ~5, 'unlocked', 'other', '{}')`)
-    await client.query(awaitLeaderDeathSql('mandate', 'unlocked', 10))
+    await client.query(awaitLeaderDeathSql(new TableLocation('mandate'), 'unlocked', 10))
     const { rows } = await client.query("SELECT session FROM mandate_election WHERE name = 'pooled'")
     expect(rows).toEqual([{ session: 'unlocked' }])
   })
