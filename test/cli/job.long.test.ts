@@ -48,6 +48,23 @@ it('trigger waits for the last attempt, and show lists them all', async () => {
   expect(stdout).not.toContain('\u001b')
 })
 
+it('retry runs the failed tick again, and refuses once that has succeeded', async () => {
+  const ticks: number[] = []
+  jobs.every('report', 1000 * HOUR_MS, ({ tick, attempt }) => {
+    ticks.push(+tick)
+    if (attempt < 3) throw new Error(`no paper ${attempt}`)
+  })
+  await expect.poll(() => jobs.last('report')).toMatchObject({ outcome: 'failed' })
+  const retry = () => mandateJob('retry', 'shop', 'report')
+  expect(await retry()).toMatchObject({ code: 1, stderr: expect.stringContaining('no paper 2') })
+  expect(await retry()).toMatchObject({ code: 0, stdout: expect.stringContaining('succeeded') })
+  expect(await retry()).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('its latest run has succeeded'),
+  })
+  expect(ticks).toEqual([ticks[0], ticks[0], ticks[0]])
+})
+
 it('cancel ends a run, and the trigger that waits for it exits with 1', async () => {
   await register(({ signal }) => once(signal, 'abort'), { retries: 3 })
   const triggered = mandateJob('trigger', 'shop', 'report', '--json')

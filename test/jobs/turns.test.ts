@@ -37,6 +37,23 @@ test.each<[number, string, string, WorkOf]>([
   expect(lastRun(world)).toMatchObject({ replica: 'b', tick, delayMs })
 })
 
+test('a standby takes a tick without a turn, so that it cannot begin the stale one before it', async () => {
+  const world = testWorld({ wallMs: START - 1000 })
+  // After a quick run the job stays with `a`, so that the turn of `b` would come 100 ms after a tick.
+  const workOf: WorkOf = (replica) => (run) => replica.work(+run.tick === START + 10_000 ? 20_050 : 20)(run)
+  const a = startSync(world, 'a', '*/10 * * * * *', workOf)
+  startSync(world, 'b', '*/10 * * * * *', workOf)
+  await passUntil(world, START + 15_000)
+  void a.jobs.close()
+  await passUntil(world, START + 35_000)
+  expect(world.runs.map(({ replica, tick }) => `${replica} ${tick - START}`)).toEqual([
+    'a 0',
+    'a 10000',
+    'b 30000',
+  ])
+  expect(world.reported('JOB_MISSED')).toMatchObject([{ tick: START + 20_000 }])
+})
+
 test('standbys that never bid still publish the last success', async () => {
   const world = testWorld()
   for (const id of 'abc') startSync(world, id, EACH_SECOND)

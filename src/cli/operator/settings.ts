@@ -63,7 +63,7 @@ export const statusSettings = {
 export const jobSettings = {
   wait: {
     ...operatorSettings.wait,
-    help: 'exit with code 75 if no replica takes a trigger, or a cancelled run does not end, within this time',
+    help: 'exit with code 75 if no replica takes a retry or a trigger, or a cancelled run does not end, within this time',
     fallback: JOB_WAIT_MS,
   },
 } satisfies SettingTable

@@ -1,19 +1,50 @@
-/** `mandate job trigger`: stores the request, and follows its run to the last attempt. */
+/** `mandate job trigger` and `retry`: each stores a request, and follows its run to the last attempt. */
 import { setTimeout as pause } from 'node:timers/promises'
 import { formatDuration, roughDuration } from '../../../input/duration.ts'
 import type { JobHistoryEntry, JobRecord } from '../../../jobs/operations/public-record.ts'
+import { whyNoRetry } from '../../../jobs/operations/retry.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import { printNotice } from '../../terminal/streams.ts'
 import { timeText } from '../../terminal/time-text.ts'
 import { POLL_MS, type JobResult, type RemoteJob } from './remote-job.ts'
 
-/**
- * `waitMs` limits each period without progress. There is no limit on the run itself, or on the delay before a retry.
- */
+type AttemptName = Pick<JobRecord, 'tick' | 'triggered' | 'attempt'>
+
+/** The request `id` asks for the attempts that come after `before`. */
+interface RunRequest {
+  readonly id: number
+  readonly before: AttemptName
+  /** What it means if the request is gone although no attempt has begun. */
+  readonly ifWithdrawn: string
+}
+
 export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise<JobResult> {
   // This explains a job that does not exist.
   await remote.read()
   const id = await remote.operator.trigger(remote.job)
+  const before = { tick: id, triggered: true, attempt: 0 }
+  return follow(remote, { id, before, ifWithdrawn: 'the request was cancelled before it was taken' }, waitMs)
+}
+
+export async function retryAndWait(remote: RemoteJob, waitMs: number): Promise<JobResult> {
+  const before = await remote.read()
+  const why = whyNoRetry(before)
+  if (why !== undefined)
+    return {
+      outcome: 'refused',
+      code: exitCode.negative,
+      text: `job '${remote.job}' has no run to retry: ${why}`,
+    }
+  const id = await remote.operator.retry(remote.job, before)
+  printNotice(`asked to run ${timeText(before.tick)} again, from its beginning`)
+  const ifWithdrawn = `the request was withdrawn before it was taken, as by a cancellation or a later run. Look at the job with: ${remote.command('show')}`
+  return follow(remote, { id, before, ifWithdrawn }, waitMs)
+}
+
+/**
+ * `waitMs` limits each period without progress. There is no limit on the run itself, or on the delay before a retry.
+ */
+async function follow(remote: RemoteJob, request: RunRequest, waitMs: number): Promise<JobResult> {
   let attempt: JobHistoryEntry | undefined
   let record: JobRecord | undefined
   let hasBegun = false
@@ -22,22 +53,33 @@ export async function triggerAndWait(remote: RemoteJob, waitMs: number): Promise
     const found = await remote.readAgain()
     if (found === undefined) continue
     record = found
-    attempt = record.history.find(({ tick, triggered }) => triggered && tick === id) ?? attempt
-    const progress = progressOf(record, id, remote.triggers.includes(id) ? attempt : undefined)
+    attempt = record.history.find((row) => isAskedFor(request, row)) ?? attempt
+    const isStored = remote.runRequests.includes(request.id)
+    const progress = progressOf(record, request, isStored ? attempt : undefined)
     hasBegun ||= progress !== undefined || attempt !== undefined
-    if (attempt?.outcome === 'succeeded' || (progress === undefined && !remote.triggers.includes(id)))
-      return resultOf(remote, attempt, hasBegun)
+    if (!hasBegun && !isStored)
+      return { outcome: 'cancelled', code: exitCode.negative, text: request.ifWithdrawn }
+    if (attempt?.outcome === 'succeeded' || (progress === undefined && !isStored))
+      return resultOf(remote, attempt)
     if (progress === undefined) continue
     if (progress !== lastReported) printNotice(progress)
     lastReported = progress
     untilMs = performance.now() + waitMs
   }
-  return hasBegun ? resultOf(remote, attempt, hasBegun) : notTaken(remote, record, waitMs)
+  return hasBegun ? resultOf(remote, attempt) : notTaken(remote, record, waitMs)
+}
+
+function isAskedFor({ before }: RunRequest, { tick, triggered, attempt }: AttemptName): boolean {
+  return tick === before.tick && triggered === before.triggered && attempt > before.attempt
 }
 
 /** Undefined unless the run is under way or waits for its retry. */
-function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | undefined): string | undefined {
-  if (record.triggered && record.tick === id && record.outcome === 'running')
+function progressOf(
+  record: JobRecord,
+  request: RunRequest,
+  attempt: JobHistoryEntry | undefined,
+): string | undefined {
+  if (record.outcome === 'running' && isAskedFor(request, record))
     return `attempt ${record.attempt} is running on '${record.replica}'`
   if (attempt?.outcome !== 'failed' || record.retryAt === null) return undefined
   // A retry that is due may have to wait for a tick.
@@ -45,13 +87,7 @@ function progressOf(record: JobRecord, id: number, attempt: JobHistoryEntry | un
   return `attempt ${attempt.attempt} failed, and is retried at ${timeText(record.retryAt)}: ${attempt.error}`
 }
 
-function resultOf(remote: RemoteJob, attempt: JobHistoryEntry | undefined, hasBegun: boolean): JobResult {
-  if (attempt === undefined && !hasBegun)
-    return {
-      outcome: 'cancelled',
-      code: exitCode.negative,
-      text: 'the request was cancelled before it was taken',
-    }
+function resultOf(remote: RemoteJob, attempt: JobHistoryEntry | undefined): JobResult {
   if (attempt === undefined) {
     const text = `the outcome of the run could not be read. Look it up with: ${remote.command('show')}`
     return { outcome: 'late', code: exitCode.notElected, text }
