@@ -48,3 +48,28 @@ test('a job that is stopped by four deploys charges each account once', async ()
   }
   expect(await charged()).toBe(1000)
 })
+
+test('a job that fails half way charges each account once when it is retried', async () => {
+  const server = await PostgresServer.start()
+  const pool = new Pool({ connectionString: server.url })
+  const backend = postgres({ database: server.url, onBackgroundFailure: () => undefined })
+  onTestFinished(async () => {
+    await backend.close()
+    await pool.end()
+    await server.close()
+  })
+  await server.run(`
+    CREATE TABLE accounts AS SELECT id, CASE id WHEN 250 THEN 0 ELSE 10 END AS balance, 1 AS fee,
+      '2000-01-01'::timestamptz AS charged_for FROM generate_series(1, 500) id;
+    ALTER TABLE accounts ADD CHECK (balance >= 0)`)
+  const charged = async () => (await server.run('SELECT FROM accounts WHERE balance = 9')).rows.length
+  const jobs = start(backend, postgresGuard({ elections: 'mandate', pool }), new AbortController().signal)
+
+  await jobs.trigger('charge')
+  await expect.poll(() => jobs.last('charge')).toMatchObject({ outcome: 'failed' })
+  expect(await charged()).toBe(200)
+  await server.run('UPDATE accounts SET balance = 10 WHERE id = 250')
+  await jobs.retry('charge')
+  await expect.poll(() => jobs.last('charge')).toMatchObject({ outcome: 'succeeded', attempt: 2 })
+  expect(await charged()).toBe(500)
+})
