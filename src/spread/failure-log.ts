@@ -23,7 +23,7 @@ export class FailureLog {
 
   report(key: string, given: BackgroundFailure): void {
     const { env, settings } = this.#context
-    const failure = { ...given, about: { election: settings.name, key } }
+    const failure = { ...given, about: { election: settings.name, key, ...given.about } }
     const nowMs = env.clock.monotonicMs()
     if (nowMs >= this.#periodEndMs) {
       this.#periodEndMs = nowMs + PERIOD_MS

@@ -43,7 +43,7 @@ test('a failed key is named with its spread', async () => {
   void spread.lead(refused)
   await expect
     .poll(() => lines.find(({ level }) => level === WARN), { timeout: 30_000 })
-    .toMatchObject({ election: 'tenants', key: 'acme', code: 'EPIPE' })
+    .toMatchObject({ election: 'tenants', key: 'acme', attempt: 1, code: 'EPIPE' })
   expect(lines.every(({ election }) => election === 'tenants')).toBe(true)
 })
 

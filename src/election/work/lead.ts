@@ -140,6 +140,7 @@ export async function leadUntilDone<T>(context: CampaignContext, plan: LeadPlan<
         settings.env.report({
           during,
           error: result.error,
+          about: { election: settings.name, attempt: retries.attempt },
           ...(result.is === 'error' && { fromCallback: true }),
         })
       }
