@@ -17,7 +17,13 @@ class Held {
   ) {
     const lost = new Promise<LossReason>((resolve) => (this.#resolve = resolve))
     const given = { candidateId, token, electionName: 'billing', exclusivity: 'time', ...o }
-    const made: unknown = { ...given, signal: this.#abort.signal, lost, isValid: () => this.valid }
+    const made: unknown = {
+      ...given,
+      signal: this.#abort.signal,
+      leaseSignal: this.#abort.signal,
+      lost,
+      isValid: () => this.valid,
+    }
     this.leadership = made as Leadership
   }
 
@@ -91,7 +97,7 @@ describe('leaderHistory', () => {
     expect(() => seen.assertSafe()).toThrow(/'ledger' took 3 after 5/)
   })
 
-  it('detects work that continues after its signal has aborted', async () => {
+  it('detects work that continues after its lease has ended', async () => {
     const seen = history()
     const a = new Held('a', 3n)
     seen.elected(a.leadership)
@@ -99,7 +105,7 @@ describe('leaderHistory', () => {
     seen.effect({ resource: 'ledger', token: 3n, accepted: false })
     expect(seen.violations).toEqual([])
     seen.effect({ resource: 'ledger', token: 3n })
-    expect(() => seen.assertSafe()).toThrow(/a wrote 'ledger' with 3 after its signal had aborted/)
+    expect(() => seen.assertSafe()).toThrow(/a wrote 'ledger' with 3 after its lease had ended/)
   })
 
   it('detects a second win without a loss in between', () => {

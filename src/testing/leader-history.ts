@@ -39,7 +39,7 @@ export interface LeaderHistory {
   effect(effect: Effect): void
   /** Adds a line to the table, such as a fault of the test. */
   note(text: string): void
-  /** Leaderships whose `lost` is pending, oldest first. */
+  /** Leaderships whose `lost` is pending, oldest first, except those of crashed processes. */
   leading(election?: string): readonly Leadership[]
   readonly violations: readonly HistoryViolation[]
   /** A table of all events, with one column for each candidate. */
@@ -50,7 +50,7 @@ export interface LeaderHistory {
    * - tokens of an election increased (time mode), or were issued once (token mode),
    * - each candidate lost its leadership before it was elected again,
    * - no resource accepted a token that is older than one it had accepted before, and
-   * - no effect was accepted after the signal of its leader had aborted.
+   * - no effect was accepted after the `leaseSignal` of its leader had aborted.
    */
   assertSafe(): void
 }
@@ -74,7 +74,7 @@ interface Held {
   readonly through: Election | undefined
 }
 
-class RecordedHistory implements LeaderHistory {
+export class RecordedHistory implements LeaderHistory {
   readonly violations: HistoryViolation[] = []
   readonly #now: () => number
   readonly #lines: Line[] = []
@@ -134,9 +134,15 @@ class RecordedHistory implements LeaderHistory {
     if (newest !== undefined && token < newest) {
       this.#violated(`'${resource}' took ${token} after ${newest}`)
     } else this.#accepted.set(resource, token)
-    if (owner?.signal.aborted === true) {
-      this.#violated(`${owner.candidateId} wrote '${resource}' with ${token} after its signal had aborted`)
+    // Work that is stopping still holds the lease, so a real guard accepts its writes too.
+    if (owner?.leaseSignal.aborted === true) {
+      this.#violated(`${owner.candidateId} wrote '${resource}' with ${token} after its lease had ended`)
     }
+  }
+
+  /** A dead process never learns of its loss, so nothing else would end its leaderships in the history. */
+  crashed(leaderships: readonly Leadership[]): void {
+    for (const held of this.#held) if (leaderships.includes(held.leadership)) this.#held.delete(held)
   }
 
   note(text: string): void {

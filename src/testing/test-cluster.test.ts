@@ -84,11 +84,46 @@ describe('testCluster', () => {
   it('after crash() another process leads once the lease has run out', async () => {
     const { cluster, a, leader, end } = await twoLeaders()
     a.crash()
+    expect(cluster.history.leading()).toEqual([])
     const since = cluster.clock.trueMs()
     await cluster.until(() => leader() === 'b')
     expect(cluster.clock.trueMs() - since).toBeGreaterThan(900)
     cluster.history.assertSafe()
-    void end().catch(() => undefined)
+    await expect(end()).rejects.toThrow(/'a' has crashed, so its work and its close\(\) never end/)
+  })
+
+  it('a crashed process runs no timer and no listener, even after a stall', async () => {
+    const cluster = testCluster()
+    const a = cluster.process('a')
+    const { signal } = await cluster.run(a.election('billing').campaign())
+    const ran = vi.fn<() => void>()
+    signal.addEventListener('abort', ran)
+    a.clock.setTimer(20, ran)
+    a.crash()
+    a.clock.setTimer(0, ran)
+    await a.stall(100)
+    await cluster.advance(5000)
+    expect(ran).not.toHaveBeenCalled()
+  })
+
+  it.for([
+    ['keeps', []],
+    ['loses', ["a wrote 'outbox' with 1 after its lease had ended"]],
+  ] as const)('judges a write during a planned stop that %s its lease', async ([lease, violations]) => {
+    const cluster = testCluster()
+    const a = cluster.process('a')
+    const election = a.election('relay')
+    void election.lead(async ({ lost, token }) => {
+      await lost
+      await new Promise<void>((resolve) => a.clock.setTimer(1500, resolve))
+      cluster.history.effect({ resource: 'outbox', token })
+    })
+    await cluster.until(() => election.isLeader)
+    void election.close()
+    if (lease === 'loses') a.disconnect()
+    await cluster.advance(2000)
+    expect(String(cluster.history)).toContain('writes outbox with 1')
+    expect(cluster.history.violations.map(({ message }) => message)).toEqual(violations)
   })
 
   it('in token mode, the id of a crashed process may lead again', async () => {

@@ -21,5 +21,6 @@ it('the tests in failover.ts fail if the application does not check', async () =
   const carelessly = (text: string): string => text.replace('leadership.isValid()', 'true')
   const tests = Object.values(await exampleFile<Tests>('testing/failover.ts', carelessly))
   expect(tests).toHaveLength(3)
-  for (const run of tests) await expect(run()).rejects.toThrow(/after its signal had aborted/)
+  for (const run of tests)
+    await expect(run()).rejects.toThrow(/after its lease had ended|the work on '.' is stuck/)
 })
