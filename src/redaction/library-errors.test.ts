@@ -76,6 +76,7 @@ const messages: Readonly<Record<string, readonly string[]>> = {
     'auth_method=oidc is not enabled, token_ttl=86400',
     "Missing secret: 'STRIPE_KEY'",
     'Missing secret: STRIPE_KEY',
+    'pass the secret: --secret-file PATH',
     'cannot read the secret: /run/secrets/db',
     'could not refresh the token: 401 Unauthorized',
     'could not refresh the token: invalid_grant',

@@ -31,7 +31,7 @@ const token = String.raw`(?<skipped>${comment}|${quotedName})|(?<quote>${stringS
  * sentence goes on with a colon, a name or another word.
  */
 const keywords =
-  'and|as|asc|between|desc|else|end|from|group|in|is|join|limit|on|or|order|returning|then|when|where'
+  'and|as|asc|between|desc|else|end|from|group|having|in|is|join|like|limit|on|or|order|returning|then|union|when|where'
 const anyCase = (words: string): string => `(?:${words}|${words.toUpperCase()})\\b`
 const reason = String.raw` - (?:[A-Z][a-z]+ |(?!${anyCase('case|date|interval|timestamp')})[A-Za-z][\w/-]{0,60}(?::(?!:)|$| (?!${anyCase(keywords)})[\w"']))`
 const tokens = new RegExp(token, 'g')
