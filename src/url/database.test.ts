@@ -95,7 +95,7 @@ describe('the URL of a database', () => {
       expect.stringContaining('for TLS write sslmode='),
       expect.stringContaining('a parameter of other backends'),
     ])
-    expect(await warningsOf('postgres://h/db?a=1?prefix=shop')).toEqual([expect.stringContaining('&prefix=')])
+    expect(await warningsOf('postgres://h/db?a=1?lease=5s')).toEqual([expect.stringContaining('&lease=')])
     expect(await warningsOf('postgres://h/db?a=1&amp;prefix=shop')).toEqual([
       expect.stringContaining("write '&'"),
     ])

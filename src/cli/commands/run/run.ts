@@ -9,6 +9,7 @@ import type { CommandContext } from '../../config/command.ts'
 import { requireBackend, resolveConfig, valuesOf } from '../../config/config.ts'
 import type { Resolved } from '../../config/config.ts'
 import { formatDuration } from '../../../input/duration.ts'
+import { checkTrimmed } from '../../../input/suspicious-names.ts'
 import { checkElectionName } from '../../config/election-name.ts'
 import { unusedHealthSettings } from '../../config/health-settings.ts'
 import { exitCode, exitCodeOf, UsageError } from '../../terminal/exit-codes.ts'
@@ -54,6 +55,7 @@ const firstProcessWarning =
 export async function run(context: CommandContext): Promise<number> {
   const [name = ''] = context.operands
   checkElectionName(name)
+  checkTrimmed(name)
   refuseWindows('mandate run', '`mandate run` cannot stop its command on Windows, so two could run at once')
   const resolved = await resolveConfig(context)
   const { id = '', logFormat: format, logLevel: level, quiet } = valuesOf(resolved)
