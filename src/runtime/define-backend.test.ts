@@ -190,6 +190,15 @@ describe('a defined backend', () => {
   })
 })
 
+it('a request for a memo that gets no answer fails with TIMEOUT, which callers retry', async () => {
+  const never = (): Promise<never> => gate<never>().promise
+  const { backend, clock } = scene({ memo: { read: never, write: never } })
+  const { signal } = new AbortController()
+  const failure = backend.memo!.read('billing', { signal }).catch((error: unknown) => error)
+  await clock.advanceAsync(5000)
+  expect(await failure).toMatchObject({ code: 'TIMEOUT', details: { afterMs: 5000 } })
+})
+
 describe('sessions', () => {
   it('subscribe to the renewals of the driver once, however many listeners there are', async () => {
     const listeners: ((renewal: Renewal) => void)[] = []
