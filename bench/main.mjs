@@ -18,6 +18,7 @@ const benchmarks = {
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   ticks: { about: 'one tick on 3, 30 and 300 replicas', seconds: 180 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
+  schedules: { about: 'a schedule for each of 10,000 customers, beside job queues', seconds: 120 },
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 60 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },

@@ -29,30 +29,34 @@ const shutdown = shutdownSignal()
 // Refills each place as soon as it is free, so that a slow customer does not hold up the others.
 async function syncDueCustomers(leadership) {
   const { signal, leaseSignal } = leadership
-  const running = new Map()
+  const running = new Map() // until the tick is committed
+  const places = new Set() // until your work has ended
   let onFreePlace
   leaseSignal.addEventListener('abort', () => running.forEach(({ stop }) => stop.abort(leaseSignal.reason)))
 
   function start(customer) {
+    const { id } = customer
     const stop = new AbortController()
     const limit = setTimeout(() => stop.abort(new Error('the download took too long')), DOWNLOAD_MAX_MS)
-    const ended = syncCustomer(customer, leadership, stop.signal).finally(() => {
+    const freePlace = () => places.delete(id) && onFreePlace?.()
+    const ended = syncCustomer(customer, leadership, stop.signal, freePlace).finally(() => {
       clearTimeout(limit)
-      running.delete(customer.id)
-      onFreePlace?.()
+      running.delete(id)
+      freePlace()
     })
-    running.set(customer.id, { stop, ended })
+    places.add(id)
+    running.set(id, { stop, ended })
   }
 
   // A former leader may still be committing a tick. After the first checked transaction it no longer can.
   await guard.transaction(leadership, () => undefined)
   try {
     while (!signal.aborted) {
-      const free = AT_ONCE - running.size
+      const free = AT_ONCE - places.size
       const { rows } = await pool.query(DUE, [[...running.keys()], free])
       if (leadership.isValid()) rows.forEach(start)
       if (rows.length < free) await sleep(POLL_MS, undefined, { signal })
-      else if (running.size === AT_ONCE) await new Promise((resolve) => (onFreePlace = resolve))
+      else if (places.size === AT_ONCE) await new Promise((resolve) => (onFreePlace = resolve))
     }
   } finally {
     // A deploy aborts only `signal`, so the syncs finish before the next leader starts.
@@ -60,7 +64,7 @@ async function syncDueCustomers(leadership) {
   }
 }
 
-async function syncCustomer(customer, leadership, signal) {
+async function syncCustomer(customer, leadership, signal, freePlace) {
   const { id, cron, timezone, next_run_at: tick } = customer
   try {
     // Counting from now skips any other ticks that were missed.
@@ -68,20 +72,25 @@ async function syncCustomer(customer, leadership, signal) {
     const data = await download(customer, tick, signal)
     await guard.transaction(leadership, async (client) => {
       await store(client, customer, tick, data)
+      freePlace() // the next customer need not wait for the commit
       await client.query(DONE, [id, tick, next])
     })
   } catch (error) {
     if (leadership.leaseSignal.aborted) return // the next leader runs this tick
     console.error(`customer ${id}:`, error)
     // PostgreSQL cannot store the character 0.
-    const why = String(signal.reason ?? error).replaceAll('\0', '').slice(0, 200)
-    await guard.transaction(leadership, (client) => client.query(FAILED, [id, tick, why])).catch(leadership.fail)
+    const why = String(signal.reason ?? error)
+      .replaceAll('\0', '')
+      .slice(0, 200)
+    await guard
+      .transaction(leadership, (client) => client.query(FAILED, [id, tick, why]))
+      .catch(leadership.fail)
   }
 }
 
 // This job fails while any customer keeps failing or is late, so that `mandate status` names them.
 const shop = createJobs({ name: 'shop', backend, signal: shutdown })
-shop.every('customers', 10_000, async () => {
+shop.every('customers', 30_000, async () => {
   const { rows } = await pool.query(TROUBLED)
   const names = rows.map(({ id, why }) => `${id} (${why})`).join(', ')
   if (rows.length > 0) throw new Error(`${rows[0].count} failing or late, such as ${names}`)
