@@ -92,6 +92,12 @@ groups:
         annotations:
           summary: Job {{ $labels.job_name }} hangs, or has not begun in time
           description: '`mandate status {{ $labels.name }}` says which, and what helps. If the job is retired, remove it with `mandate job forget`.'
+      - alert: MandateJobsUnlisted
+        expr: max by (namespace, job, name) (mandate_job_list_full) == 1
+        labels: { severity: warning }
+        annotations:
+          summary: The list of the jobs of {{ $labels.name }} has overflowed
+          description: No alert can fire for the jobs that it omits. `mandate status {{ $labels.name }}` says what helps.
       - alert: MandateSpreadFailing
         expr: max by (namespace, job, spread) (mandate_spread_health{state="failing"}) == 1
         for: 5m
@@ -107,7 +113,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: Keys of spread {{ $labels.spread }} have no leader
-          description: Its replicas may be down, or may not know these keys. `mandate status {{ $labels.spread }}` says which.
+          description: Its replicas may be down or unhealthy, or may not know these keys. `mandate status {{ $labels.spread }}` says which.
       - alert: MandateObserverBlind
         expr: max by (namespace, job, name) (mandate_observer_up) == 0
         for: 2m

@@ -25,6 +25,7 @@ it('a full list says that jobs are missing, until all of them have found room', 
     await world.settle(shop.unschedule(job))
     await world.settle(shop.forget(job))
   }
+  expect(await world.settle(shop.metrics())).toContain('mandate_job_list_full{name="shop"} 1')
   let left = names.length
   for (let now = await list(); now.jobs.size < left; now = await list()) {
     expect(names).toContain(now.omitted)
