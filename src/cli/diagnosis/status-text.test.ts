@@ -69,6 +69,22 @@ test('jobs with the same error are kept apart if only some will be retried', () 
   ])
 })
 
+test.each<[string, Partial<JobReport>, string | undefined, RegExp]>([
+  ['has failed', {}, 'retry', /Fix the cause.* starts from its beginning/],
+  ['has failed at its last date', { nextTick: null, scheduleEnded: true }, 'retry', /keeps its tick/],
+  ['was interrupted', { outcome: 'interrupted' }, 'retry', /half done.* starts from its beginning/],
+  ['was abandoned', { stopReason: 'abandoned' }, 'retry', /restart web-1 before you retry/],
+  ['never began', { outcome: 'missed', attempt: 0 }, 'trigger', /not the missed one/],
+  ['belongs to another scheduler', { nextTick: null }, 'show', /Its scheduler/],
+  ['will be retried', { retryAt: NOW_MS + 20_000 }, undefined, /retried in 20 s/],
+  ['will repeat', { outcome: 'interrupted', willRepeat: true }, undefined, /repeats by itself/],
+])('the advice for a run that %s is safe to follow', (_, facts, verb, advice) => {
+  const record = { ...job('charge', { outcome: 'failed' }), ...facts }
+  const text = textOf({ jobs: [{ ...record, health: jobHealth(record, NOW_MS) }] })
+  expect(text).toMatch(advice)
+  expect(/mandate job (\w+)/.exec(text)?.[1]).toBe(verb)
+})
+
 test('a full list is a problem, although every listed job is fine', () => {
   const fullLists = [{ name: 'shop', omitted: 'digest-9' }]
   expect(textOf({ jobs: jobs('digest', 3, { outcome: 'succeeded' }), fullLists })).toMatch(

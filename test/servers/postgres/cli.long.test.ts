@@ -2,6 +2,7 @@
 import { chmodSync, chownSync, statSync } from 'node:fs'
 import { afterAll, afterEach, beforeAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { postgres, postgresSchema } from '../../../src/backends/postgres.ts'
+import { createSpread } from '../../../src/spread/index.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { freePorts } from '../../../src/cli/commands/demo/free-ports.ts'
 import { Stage, job, until } from '../../cli/processes.ts'
@@ -82,7 +83,7 @@ it('status without a name finds jobs by their records, and folds their elections
   expect(code).toBe(1)
   expect(stdout.match(/mandate job .*/g)).toEqual([
     'mandate job cancel shop export',
-    'mandate job trigger shop report',
+    'mandate job retry shop report',
     'mandate job dismiss shop report',
   ])
   expect(stdout.match(/^\S+\.job\S*/gm)).toEqual(['cron.jobs'])
@@ -90,6 +91,23 @@ it('status without a name finds jobs by their records, and folds their elections
     MANDATE_BACKEND: `${server.url}?prefix=mourning`,
   })
   expect(withTypo).toMatchObject({ code: 1, stdout: expect.stringContaining('prefix') })
+})
+
+it('a spread that was stopped is a problem until the command that status prints has dismissed it', async () => {
+  const backend = postgres({ database: server.url, prefix: 'retired' })
+  onTestFinished(() => backend.close())
+  const spread = createSpread({ name: 'tenants', backend })
+  spread.setKeys(['north'])
+  void spread.lead(() => undefined)
+  await spread.joined
+  const env = { MANDATE_BACKEND: `${server.url}?prefix=retired` }
+  const dismiss = ['spread', 'dismiss', 'tenants']
+  expect(await stage.finish(dismiss, env)).toMatchObject({ code: 1 })
+  await spread.close()
+  const check = () => stage.finish(['status', '--check'], env)
+  expect(await check()).toMatchObject({ code: 1, stdout: expect.stringContaining(dismiss.join(' ')) })
+  expect(await stage.finish(dismiss, env)).toMatchObject({ code: 0 })
+  expect(await check()).toMatchObject({ code: 0, stdout: expect.stringMatching(/^tenants .* dismissed$/m) })
 })
 
 it('run waits for a database whose statements hang', async () => {
