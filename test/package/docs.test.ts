@@ -55,13 +55,13 @@ function brokenLinks(folder: string): string[] {
   return broken
 }
 
-/** File names in backticks that exist below none of the root, src/ and src/embedded/. */
+/** File names in backticks that exist neither beside the page, nor below the root, src/ or src/embedded/. */
 function missingFiles(folder: string): string[] {
   const missing: string[] = []
   for (const page of pagesOf(folder)) {
     const prose = proseOf(readFileSync(join(folder, page), 'utf8'))
     for (const [, path = ''] of prose.matchAll(/`([\w-]+(?:\/[\w.-]+)+\.(?:ts|js|mjs|md|txt))`/g)) {
-      if (!['', 'src', 'src/embedded'].some((base) => existsSync(join(folder, base, path))))
+      if (![dirname(page), '', 'src', 'src/embedded'].some((base) => existsSync(join(folder, base, path))))
         missing.push(`${page}: ${path}`)
     }
   }
