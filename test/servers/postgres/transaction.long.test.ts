@@ -1,5 +1,5 @@
 /** `guard.transaction()`, and what both guards demand of the transaction and the connection around their check. */
-import { Pool } from 'pg'
+import { Pool, type QueryConfig } from 'pg'
 import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
 import { createElection } from '../../../src/election/election.ts'
@@ -45,6 +45,23 @@ describe.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])('the guard
     const late = guard.transaction(leadership, () => expect.unreachable())
     await expect(late).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
     expect(await written()).toBe(3)
+  })
+
+  it('works on a pool whose connections take only one statement at a time', async () => {
+    const { election, pool, leadership } = await scene()
+    async function connect() {
+      const client = await pool.connect()
+      const query = (text: string, values: unknown[]) =>
+        client.query({ text, values, queryMode: 'extended' } as QueryConfig)
+      return { query, release: () => client.release() }
+    }
+    const guard = postgresGuard({ ...options, pool: { on: () => undefined, connect } })
+    const write = (source = leadership) => guard.transaction(source, (client) => client.query(WRITE, []))
+    for (let round = 0; round < 3; round++) await write()
+    await leadership.resign()
+    await write(await election.campaign())
+    await expect(write()).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+    expect(await written()).toBe(4)
   })
 
   it("rolls back and rethrows the work's error, even if it is about another connection", async () => {
@@ -123,6 +140,31 @@ describe.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])('the guard
     }
   })
 })
+
+it.each(['pr-123', 'Café', 'user', `"it's $1? 100%; ""a.b"" \\ :c"`])(
+  'both guards work in the schema %s',
+  async (schema) => {
+    await server.run(`CREATE SCHEMA ${schema.startsWith('"') ? schema : `"${schema}"`}`)
+    const backend = postgres({ database: server.url, prefix: `${schema}.mandate`, leaseMs: 600_000 })
+    onTestFinished(() => backend.close())
+    const election = createElection({ name: 'billing', backend })
+    const pool = poolOf()
+    for (const options of [{ elections: `${schema}.mandate` }, { table: `${schema}.fence` }]) {
+      const guard = postgresGuard({ ...options, pool })
+      const leadership = await election.campaign()
+      expect(guard.schema + guard.sql(leadership)).not.toMatch(/[$?\\]/)
+      await pool.query(`${guard.schema}; BEGIN; ${guard.sql(leadership)}; ${WRITE}; COMMIT`)
+      for (let round = 0; round < 4; round++)
+        await guard.transaction(leadership, (client) => client.query(WRITE))
+      await leadership.resign()
+      const successor = await election.campaign()
+      await guard.transaction(successor, () => undefined)
+      await expect(guard.transaction(leadership, () => 0)).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+      await successor.resign()
+    }
+    expect(await written()).toBe(10)
+  },
+)
 
 describe('with the default privileges of a REST layer', () => {
   const fence = { election: 'billing', scope: 's', token: 1n }
