@@ -1,8 +1,10 @@
-/** A login that may read the store can send notices. It must not be able to do lasting harm with them. */
+/** A notice is only a hint, because a login that may only read the store can send one. */
 import { expect, test } from 'vitest'
 import { sealNotice } from '../../src/backends/database/memo-notice.ts'
 import { memoName } from '../../src/backends/database/row-names.ts'
+import { isMandateError } from '../../src/errors.ts'
 import { controlsElection, jobElection } from '../../src/jobs/format/names.ts'
+import type { StoredJob } from '../../src/jobs/format/record.ts'
 import { createJobs } from '../../src/jobs/index.ts'
 import type { Notice } from '../../src/jobs/rules/turn-rule.ts'
 import { scene } from '../support/database/scene.ts'
@@ -15,9 +17,10 @@ async function fleet() {
   const { clock, server, start, within } = scene()
   const ticks: number[] = []
   const replicas = ['a', 'b', 'c'].map((id) => {
-    const jobs = createJobs({ name: 'shop', backend: start(id, 10_000).backend, timezone: 'UTC' })
+    const process = start(id, 10_000)
+    const jobs = createJobs({ name: 'shop', backend: process.backend, timezone: 'UTC' })
     jobs.cron('report', '* * * * *', ({ tick }) => void ticks.push(+tick))
-    return jobs
+    return { id, process, jobs }
   })
   const tick = (Math.floor(clock.wallMs() / MINUTE_MS) + 3) * MINUTE_MS
   const passUntil = (atMs: number): Promise<void> => clock.advanceAsync(atMs - clock.wallMs())
@@ -36,8 +39,8 @@ async function fleet() {
   const forgeRun = (taken: number, state: Notice['state'] = 'over'): void =>
     forge(RECORD, { tick: taken, trigger: null, state, isKept: true, lastSuccessAt: taken } satisfies Notice)
   const stored = (election: string): string | null => server.read(memoName(election)).metadata
-  const close = () => within(MINUTE_MS, Promise.all(replicas.map((jobs) => jobs.close())))
-  return { tick, ticks, passUntil, forge, forgeRun, stored, close }
+  const close = () => within(MINUTE_MS, Promise.all(replicas.map(({ jobs }) => jobs.close())))
+  return { server, within, replicas, tick, ticks, passUntil, forge, forgeRun, stored, close }
 }
 
 test.each([
@@ -69,5 +72,19 @@ test('a notice cannot pause a job', async () => {
   forge(CONTROLS, { entries: [{ type: 'pause', job: 'report', from: tick - 30_000 }] })
   await passUntil(tick + 1000)
   expect([ticks, stored(CONTROLS)]).toEqual([[tick], null])
+  await close()
+})
+
+test('after a loss of data, ticks that were only announced are not reported as missed', async () => {
+  const { server, within, replicas, tick, ticks, passUntil, stored, close } = await fleet()
+  await passUntil(tick + 5 * MINUTE_MS + 1000)
+  // Only the runner has a current copy of the record.
+  const { replica } = JSON.parse(stored(RECORD)!) as StoredJob
+  await within(1000, replicas.find(({ id }) => id === replica)!.jobs.close())
+  server.wipe()
+  await passUntil(tick + 7 * MINUTE_MS + 1000)
+  expect(ticks).toEqual(Array.from({ length: 8 }, (_, minute) => tick + minute * MINUTE_MS))
+  const reports = replicas.flatMap(({ process }) => process.reports)
+  expect(reports.filter(({ error }) => isMandateError(error, 'JOB_MISSED'))).toEqual([])
   await close()
 })
