@@ -92,3 +92,12 @@ test('a guard refuses the former leader of a key', async () => {
   expect(await write(second.leadershipOf(former.key)!)).toBeUndefined()
   expect((await write(former))?.ok).toBe(false)
 })
+
+test('a cluster stores the dismissal of a spread that has stopped', async () => {
+  await Promise.all(spreads.map((spread) => spread.close()))
+  const { url } = JSON.parse(servers.observer.stdout) as { readonly url: string }
+  const metrics = () => expect.poll(async () => (await fetch(`${url}/metrics`)).text(), { timeout: 60_000 })
+  await metrics().toContain('mandate_spread_health{spread="tenants",state="overdue"} 1')
+  expect(await cluster.ask('spread', 'dismiss', 'tenants')).toMatchObject({ code: 0 })
+  await metrics().toContain('mandate_spread_health{spread="tenants",state="paused"} 1')
+})
