@@ -49,7 +49,7 @@ export const contenders = {
   'pg-boss': {
     stores: ['postgres'],
     library: 'pg-boss',
-    async register({ urls, customersAt }) {
+    async register({ urls, pool, customersAt }) {
       const boss = await newBoss(urls.postgres, { schedule: false, supervise: false }).start()
       await boss.createQueue(QUEUE)
       // Its ticks fall on full minutes, and at its start it runs those of the last 60 s.
@@ -58,6 +58,8 @@ export const contenders = {
         boss.schedule(QUEUE, cron, { id }, { key: id, tz: timezone }),
       )
       await boss.stop()
+      // A schedule has no ticks from before it was stored, and waiting for a later one would take up to a minute.
+      await pool.query("UPDATE pgboss.schedule SET sent_on = now() - interval '1 hour'")
       await sleep(Math.max(0, tickMs - Date.now()))
     },
     prepare({ urls }) {

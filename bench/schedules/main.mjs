@@ -13,7 +13,7 @@ import { contenders, REPLICAS } from './contenders.mjs'
 
 /** The replicas get this long to load their code and elect a leader. */
 const SETTLE_MS = 3000
-const PATIENCE_MS = 180_000
+const PATIENCE_MS = 90_000
 
 const section = openSection('schedules', ['postgres', 'redis'])
 const count = section.quick ? 1000 : 10_000
