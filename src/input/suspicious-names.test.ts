@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { memory } from '../backends/memory.ts'
 import { createElection } from '../election/election.ts'
+import { createJobs } from '../jobs/index.ts'
 import { createSpread } from '../spread/index.ts'
 import { oddDataDir } from './suspicious-names.ts'
 
@@ -29,6 +30,7 @@ it.each(['billing ', ' billing', 'billing\u00a0'])('the name %j can be read, but
   ])
     await expect(campaign()).rejects.toMatchObject(refusal)
   expect(await election.current()).toMatchObject({ type: 'vacant' })
+  expect(() => createJobs({ name, backend })).toThrow(expect.objectContaining(refusal))
   expect(() => createSpread({ name, backend })).toThrow(expect.objectContaining(refusal))
   await backend.close()
 })
