@@ -79,6 +79,14 @@ describe('a wait', () => {
     expect(await cluster.run(ended)).toMatchObject({ tookMs })
   })
 
+  it('without a limit sets no timer for it', async () => {
+    const { cluster, wait } = scene()
+    const setTimer = vi.spyOn(cluster.clock, 'setTimer')
+    wait()
+    await cluster.advance(10 * LEASE_MS)
+    expect(setTimer.mock.calls.map(([ms]) => ms)).not.toContain(Infinity)
+  })
+
   it('follows the most urgent cause, and tells of each', () => {
     const { stop } = scene()
     const kinds = [stop.kind]
@@ -91,10 +99,15 @@ describe('a wait', () => {
 
 describe('an uncaught exception', () => {
   it('limits a wait that has begun', async () => {
-    const { cluster, stop, wait } = scene()
+    const { cluster, stop, wait, reports } = scene()
     const { ended } = wait()
     stop.noteUncaught()
     expect(await cluster.run(ended)).toMatchObject({ tookMs: LEASE_MS })
+    expect(reports).toEqual([])
+    const setTimer = vi.spyOn(cluster.clock, 'setTimer')
+    wait()
+    stop.noteUncaught()
+    expect(setTimer).toHaveBeenCalledOnce()
   })
 
   it('limits only the waits that begin soon after it', async () => {
