@@ -64,7 +64,7 @@ describe('close() returns after half a lease to work that', () => {
     ['awaits it through many helpers', (close) => deep(300, close)],
     ['awaits it among others', (close) => Promise.all([close(), close()])],
     ['awaits it in a race', (close) => Promise.race([close(), never])],
-    ['chains it', (close) => Promise.resolve().finally(close)],
+    ['chains it', (close) => Promise.resolve().then(close)],
     [
       'awaits it in an abort listener',
       (close, { signal, resign }) => Promise.all([listenerAwaits(signal, close), resign()]),
