@@ -161,8 +161,10 @@ test('a replica with a late turn does not wait for a lease to take a retry', asy
   }
   const { world, replicas } = await fleet({ workOf: failsLate, options: { retries: 1 } })
   const [survivor] = await bystanders(world, replicas)
+  // A standby would win after the failure, and its release would wake the survivor too.
+  for (const replica of replicas) if (replica !== survivor && replica !== world.runner) replica.kill()
   await world.pass(1000)
-  for (const replica of replicas) if (replica !== survivor) replica.kill()
+  world.runner.kill()
   await world.pass(5000)
   expect(lastRun(world)).toMatchObject({ replica: survivor!.id, attempt: 2 })
 })
