@@ -87,5 +87,6 @@ function newBoss(connectionString, options) {
 }
 
 async function inBatches(customers, save) {
-  for (let at = 0; at < customers.length; at += 100) await Promise.all(customers.slice(at, at + 100).map(save))
+  for (let at = 0; at < customers.length; at += 100)
+    await Promise.all(customers.slice(at, at + 100).map(save))
 }

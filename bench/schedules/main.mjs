@@ -31,7 +31,9 @@ async function measure(name) {
     await client.connect()
     await client.query(schema)
     while (workers.length <= REPLICAS)
-      workers.push(await startWorker(new URL('replica.mjs', import.meta.url), { name, urls, count }, execPath))
+      workers.push(
+        await startWorker(new URL('replica.mjs', import.meta.url), { name, urls, count }, execPath),
+      )
     const [operator, ...replicas] = workers
     await operator.ask('register')
     await client.query('ANALYZE')
@@ -46,7 +48,8 @@ async function measure(name) {
 async function runAll(operator, replicas, client) {
   const askAll = (task) => Promise.all(replicas.map(({ ask }) => ask(task)))
   const cpuMs = async () => (await askAll('usage')).reduce((sum, usage) => sum + usage.cpuMs, 0)
-  const countOf = async (what) => Number((await client.query(`SELECT count(${what}) FROM syncs`)).rows[0].count)
+  const countOf = async (what) =>
+    Number((await client.query(`SELECT count(${what}) FROM syncs`)).rows[0].count)
   await askAll('prepare')
   await sleep(SETTLE_MS)
   const cpuBeforeMs = await cpuMs()
@@ -63,7 +66,9 @@ async function runAll(operator, replicas, client) {
   }
 }
 
-const names = Object.keys(contenders).filter((name) => section.stores.includes(contenders[name].stores.at(-1)))
+const names = Object.keys(contenders).filter((name) =>
+  section.stores.includes(contenders[name].stores.at(-1)),
+)
 const rows = []
 for (const name of names) {
   progress(`${integer(count)} customers with ${name}`)

@@ -59,7 +59,8 @@ async function newShop(folder: string) {
 }
 
 const numbered = (prefix: string, length: number) => Array.from({ length }, (_, at) => `${prefix}${at}`)
-const begun = (replica: Replica, id: string) => replica.lines().filter((line) => line.includes(`begins ${id} `))
+const begun = (replica: Replica, id: string) =>
+  replica.lines().filter((line) => line.includes(`begins ${id} `))
 
 it('additions, edits and deletions take effect, and an invalid or ended schedule harms no other', async () => {
   const { pool, count, syncsOf, start, addDue } = await newShop(example)
