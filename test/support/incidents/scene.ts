@@ -69,7 +69,7 @@ export class Observer {
   async verdictOn(name: string): Promise<{ readonly problems: string[]; readonly signs: string[] }> {
     const [page, metrics] = await Promise.all([this.get('/ui'), this.get('/metrics')])
     if (page.includes('<title>One moment')) return { problems: ['not read yet'], signs: [] }
-    const problems = [...page.matchAll(/<li><p>(.*?)<\/p>/g)]
+    const problems = [...page.matchAll(/<li [^>]*><p>(.*?)<\/p>/g)]
       .map(([, html = '']) => textOf(html))
       .filter(
         (text) => text.includes(`'${name}`) || /^(Cannot read|The cluster|The peers|No peer)/.test(text),
