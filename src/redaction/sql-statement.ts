@@ -1,5 +1,5 @@
 /** Finds an SQL statement in a message, and the literals in it. Lengths are bounded, so that the time stays linear. */
-import { hidden } from '../input/secrets.ts'
+import { hidden, RUN_THIS } from '../input/secrets.ts'
 
 const name = String.raw`(?:[\w.$]|"[^"\n]{1,64}"|\x60[^\x60\n]{1,64}\x60|\[\w{1,64}\]){1,130}`
 const table = String.raw`(?:only )?${name}(?: (?:as )?${name})?`
@@ -14,9 +14,10 @@ const openings = [
   String.raw`call ${name}\(['\d]`,
   String.raw`(?:create|alter) (?:user|role) [^\n]{1,200}?(?:identified|password ')`,
 ]
+const offered = String.raw`(?<offered>${RUN_THIS}[^]*?(?=; caused by: |\n {4}at |$))`
 /** A statement begins a message or a line, or follows a wrapper's label. Each space above stands for any spacing. */
 const opening = new RegExp(
-  String.raw`(?<=^|\n|[:\]] |:"|\*\/)[ \t(]{0,80}(?:${openings.join('|').replaceAll(' ', String.raw`\s{1,80}`)})`,
+  String.raw`${offered}|(?<=^|\n|[:\]] |:"|\*\/)[ \t(]{0,80}(?:${openings.join('|').replaceAll(' ', String.raw`\s{1,80}`)})`,
   'gi',
 )
 
@@ -48,8 +49,10 @@ export interface Span {
 /** The first statement from `from` on. It ends before the reason, the parameters, the stack or a cause. */
 export function statementIn(text: string, from = 0): Span | undefined {
   opening.lastIndex = from
-  const start = opening.exec(text)?.index
-  if (start === undefined) return undefined
+  let match = opening.exec(text)
+  while (match?.groups?.['offered'] !== undefined) match = opening.exec(text)
+  if (match === null) return undefined
+  const start = match.index
   for (const found of scan(text, start, tokensAndEnd)) if (found.isEnd) return { start, end: found.start }
   return { start, end: text.length }
 }

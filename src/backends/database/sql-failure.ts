@@ -1,6 +1,7 @@
 /** Translates the errors of PostgreSQL and MySQL. */
 import { isError, MandateError, messageOf } from '../../errors.ts'
 import type { MandateErrorCode, MandateErrorDetails } from '../../errors.ts'
+import { RUN_THIS } from '../../input/secrets.ts'
 import type { FailureKind } from '../../errors/kinds.ts'
 import { connectionKind } from '../../errors/system-errors.ts'
 
@@ -76,7 +77,7 @@ export function sqlFailure(
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
     const rest = schema.some((statement) => statement.startsWith('GRANT')) ? '' : `, and ${rights}`
-    const message = `${reason}. Let an administrator run this in the same database${rest}:\n${schema.join(';\n')};`
+    const message = `${reason}. Let an administrator ${RUN_THIS}${rest}:\n${schema.join(';\n')};`
     return failure('FORBIDDEN', message, { reason })
   }
   if (is('database')) {
