@@ -24,6 +24,7 @@ const SINCE = {
   controls: '0.4.0',
   dismissals: '0.5.0',
   intervals: '0.6.0',
+  retryRequests: '0.11.0',
 }
 
 export function has(version: string, feature: keyof typeof SINCE): boolean {

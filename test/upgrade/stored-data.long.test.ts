@@ -114,6 +114,21 @@ const intervals: Story = async (scene) => {
   }
 }
 
+/** A failed tick can be retried, and a request for that is still obeyed. */
+const failures: Story = async ({ expect, release, old }) => {
+  await old.call('everyFailingOnce', 'failed', CENTURY_MS)
+  await expect.poll(() => old.call('last', 'failed'), SLOWLY).toMatchObject({ outcome: 'failed' })
+  await old.call('control', 'unschedule', 'failed')
+  const isRequested = has(release.name, 'retryRequests')
+  if (isRequested) await old.call('control', 'retry', 'failed')
+  return async (replica) => {
+    if (!isRequested) await replica.call('control', 'retry', 'failed')
+    await replica.call('everyFailingOnce', 'failed', CENTURY_MS)
+    const retried = { outcome: 'succeeded', attempt: 2, triggered: false }
+    await expect.poll(() => replica.call('last', 'failed'), SLOWLY).toMatchObject(retried)
+  }
+}
+
 /** Fills Raft's log until each peer has replaced it with a snapshot, which then holds all earlier stories. */
 async function compact({ deployment, old }: Scene): Promise<void> {
   const sizes = new Map(peerIds.map((peer) => [peer, 0]))
@@ -155,6 +170,7 @@ const STORIES = [
   ['controls', controls],
   ['dismissals', dismissals],
   ['intervals', intervals],
+  ['intervals', failures],
 ] as const
 
 /** In these the CLI leads an election. With bully only peers can lead, and the replicas are all three of them. */
