@@ -108,6 +108,12 @@ describe('the children of a command that has succeeded', { concurrent: true }, (
     expect(await outcomeOf(stage)).toBe('succeeded')
   })
 
+  test('are not said to be stopped if they have ended by themselves', async ({ stage }) => {
+    const run = start(stage, once, 'sh', '-c', 'sleep 0.05 &')
+    expect(await run.ended).toBe(0)
+    expect(run.events('stopping')).toEqual([])
+  })
+
   test('fail the run if they outlast --stop-timeout, even under --quiet', async ({ stage }) => {
     const run = start(stage, [...once, '--quiet', '--stop-timeout', '1s'], 'sh', '-c', 'sleep 600 &')
     expect(await run.ended).toBe(1)
