@@ -111,6 +111,7 @@ test.each([
 test.each([
   ["unable to access 'https://ghp_Hunter2@git.example/a'", "unable to access 'https://***@git.example/a'"],
   ['GET https://sk_Hunter2:@api.example', 'GET https://***@api.example'],
+  ['rejected X-Api-Key: Hunter2: not found', 'rejected X-Api-Key: *** not found'],
   ['> X-Api-Key: Hunter2\n> Accept: text/html', '> X-Api-Key: ***\n> Accept: text/html'],
   ['sent "PRIVATE-TOKEN: glpat-Hunter2"', 'sent "PRIVATE-TOKEN: ***"'],
   ['Authorization: token Hunter2', 'Authorization: token ***'],
@@ -134,6 +135,8 @@ test.each([
   'Bearer authentication is required',
   'Authorization: token expired',
   'X-Api-Key: missing',
+  'refreshing the token: TokenExpiredError: jwt expired',
+  'refreshing the token: 401: Unauthorized',
   'Idempotency-Key: 7f3a9c21 was used before',
   'auth-service: ECONNREFUSED',
   'GET https://registry.example/@scope/name',
