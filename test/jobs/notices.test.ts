@@ -16,12 +16,13 @@ const [RECORD, CONTROLS] = [jobElection('shop', 'report'), controlsElection('sho
 async function fleet() {
   const { clock, server, start, within } = scene()
   const ticks: number[] = []
-  const replicas = ['a', 'b', 'c'].map((id) => {
+  const join = (id: string) => {
     const process = start(id, 10_000)
     const jobs = createJobs({ name: 'shop', backend: process.backend, timezone: 'UTC' })
     jobs.cron('report', '* * * * *', ({ tick }) => void ticks.push(+tick))
     return { id, process, jobs }
-  })
+  }
+  const replicas = ['a', 'b', 'c'].map(join)
   const tick = (Math.floor(clock.wallMs() / MINUTE_MS) + 3) * MINUTE_MS
   const passUntil = (atMs: number): Promise<void> => clock.advanceAsync(atMs - clock.wallMs())
   await passUntil(tick - 30_000)
@@ -40,7 +41,7 @@ async function fleet() {
     forge(RECORD, { tick: taken, trigger: null, state, isKept: true, lastSuccessAt: taken } satisfies Notice)
   const stored = (election: string): string | null => server.read(memoName(election)).metadata
   const close = () => within(MINUTE_MS, Promise.all(replicas.map(({ jobs }) => jobs.close())))
-  return { server, within, replicas, tick, ticks, passUntil, forge, forgeRun, stored, close }
+  return { server, within, replicas, join, tick, ticks, passUntil, forge, forgeRun, stored, close }
 }
 
 test.each([
@@ -75,16 +76,25 @@ test('a notice cannot pause a job', async () => {
   await close()
 })
 
-test('after a loss of data, ticks that were only announced are not reported as missed', async () => {
-  const { server, within, replicas, tick, ticks, passUntil, stored, close } = await fleet()
-  await passUntil(tick + 5 * MINUTE_MS + 1000)
-  // Only the runner has a current copy of the record.
-  const { replica } = JSON.parse(stored(RECORD)!) as StoredJob
-  await within(1000, replicas.find(({ id }) => id === replica)!.jobs.close())
-  server.wipe()
-  await passUntil(tick + 7 * MINUTE_MS + 1000)
-  expect(ticks).toEqual(Array.from({ length: 8 }, (_, minute) => tick + minute * MINUTE_MS))
-  const reports = replicas.flatMap(({ process }) => process.reports)
-  expect(reports.filter(({ error }) => isMandateError(error, 'JOB_MISSED'))).toEqual([])
-  await close()
-})
+test.each(['nobody', 'a new replica after the record is back', 'a new replica at once'])(
+  'after a loss of data, ticks that were only announced are not missed or repeated if %s joins',
+  async (who) => {
+    const { server, within, replicas, join, tick, ticks, passUntil, stored, close } = await fleet()
+    await passUntil(tick + 5 * MINUTE_MS + 1000)
+    // Only the runner has a current copy of the record.
+    const { replica } = JSON.parse(stored(RECORD)!) as StoredJob
+    await within(1000, replicas.find(({ id }) => id === replica)!.jobs.close())
+    server.wipe()
+    if (who.endsWith('at once')) replicas.push(join('d'))
+    await passUntil(tick + 5 * MINUTE_MS + 40_000)
+    if (who.endsWith('is back')) replicas.push(join('d'))
+    const { nextTick } = JSON.parse(stored(RECORD)!) as StoredJob
+    await passUntil(tick + 7 * MINUTE_MS + 1000)
+    expect(ticks).toEqual(Array.from({ length: 8 }, (_, minute) => tick + minute * MINUTE_MS))
+    // An earlier one would make the job look overdue.
+    expect(nextTick).toBe(tick + 6 * MINUTE_MS)
+    const reports = replicas.flatMap(({ process }) => process.reports)
+    expect(reports.filter(({ error }) => isMandateError(error, 'JOB_MISSED'))).toEqual([])
+    await close()
+  },
+)
