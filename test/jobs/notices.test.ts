@@ -98,3 +98,15 @@ test.each(['nobody', 'a new replica after the record is back', 'a new replica at
     await close()
   },
 )
+
+test('after a restore from a backup, ticks that were only announced are not reported as missed', async () => {
+  const { server, within, replicas, tick, passUntil, stored, close } = await fleet()
+  await passUntil(tick + 5 * MINUTE_MS + 1000)
+  const { replica } = JSON.parse(stored(RECORD)!) as StoredJob
+  await within(1000, replicas.find(({ id }) => id === replica)!.jobs.close())
+  // The backup is newer than the other replicas' copies, so only the end of their sessions shows the loss.
+  server.restore(2.5 * MINUTE_MS)
+  await passUntil(tick + 7 * MINUTE_MS + 1000)
+  expect(JSON.parse(stored(RECORD)!)).toMatchObject({ tick: tick + 7 * MINUTE_MS, counts: { missed: 0 } })
+  await close()
+})
