@@ -30,3 +30,12 @@ export function allowManyListeners(signal: AbortSignal): AbortSignal {
   }
   return signal
 }
+
+/**
+ * For a signal that users pass to request after request. `fetch()` leaves a listener on it until the next garbage
+ * collection, and on Node.js 20 it replaces every limit except 0 with one of its own, which a busy loop exceeds.
+ */
+export function forManyRequests(signal: AbortSignal): AbortSignal {
+  setMaxListeners(0, signal)
+  return signal
+}

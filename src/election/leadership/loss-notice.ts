@@ -1,6 +1,7 @@
 import type { LossReason } from '../../contract/backend.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
 import { inCurrentContext } from '../../waiting/async-context.ts'
+import { forManyRequests } from '../../waiting/call-signal.ts'
 import type { UserWork } from '../../waiting/inside-work.ts'
 
 /** The signals and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
@@ -26,7 +27,7 @@ export class LossNotice {
 
   get leaseSignal(): AbortSignal {
     this.#isWatched = true
-    return this.#leaseSignal.signal
+    return forManyRequests(this.#leaseSignal.signal)
   }
 
   get lost(): Promise<LossReason> {

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { problemsIn } from '../../cli/diagnosis/problems.ts'
 import { folded, StoreReader } from '../../cli/diagnosis/store-reader.ts'
 import { createElection, type Election, type ElectionOptions, type Leadership } from '../../index.ts'
@@ -112,6 +112,14 @@ describe('a planned stop', () => {
 })
 
 describe('leaseSignal', () => {
+  it('can be passed to thousands of requests without a warning', async () => {
+    const { leaseSignal: signal } = (await pair(() => never)).leadership
+    const warned = vi.spyOn(process, 'emitWarning')
+    const requests = Array.from({ length: 2000 }, () => new Request('http://127.0.0.1/', { signal }))
+    expect([requests.length, warned.mock.calls]).toEqual([2000, []])
+    warned.mockRestore()
+  })
+
   it('outlasts signal in a planned stop, and aborts before the successor starts', async () => {
     const ended = deferred<void>()
     const { cluster, election, leadership, standby, addStandby } = await pair(() => ended.promise)
