@@ -89,6 +89,15 @@ describe('work that hangs', () => {
     await world.settle(closed, POLL_MS + world.leaseMs)
   })
 
+  test('draws no advice to cancel it if drainMs ends the wait at once', async () => {
+    const world = worldBeforeThree()
+    const lines: string[] = []
+    const a = startNightly(world, 'a', hanging, { logger: logInto(lines), drainMs: 0 })
+    await passUntil(world, THREE + 1000)
+    await world.settle(a.jobs.close(), world.leaseMs + 100)
+    expect(lines.join()).not.toContain('job cancel')
+  })
+
   test('no longer holds up close() a lease after a forced resignation', async () => {
     const world = worldBeforeThree()
     const a = startNightly(world, 'a', hanging)
