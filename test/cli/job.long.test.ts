@@ -97,7 +97,7 @@ it('status offers to dismiss a failure, with a command for the store that it was
   const failed = await check()
   const [{ command, alternative }] = JSON.parse(failed.stdout).problems
   const quoted = (action: string) => withFlags(`mandate job ${action} shop report`, flags)
-  expect([failed.code, command, alternative.command]).toEqual([1, quoted('trigger'), quoted('dismiss')])
+  expect([failed.code, command, alternative.command]).toEqual([1, quoted('retry'), quoted('dismiss')])
   expect(await stage.finish(['job', 'dismiss', 'shop', 'report', ...flags], production)).toMatchObject({
     code: 0,
   })

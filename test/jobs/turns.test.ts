@@ -42,9 +42,10 @@ test('a standby takes a tick without a turn, so that it cannot begin the stale o
   // After a quick run the job stays with `a`, so that the turn of `b` would come 100 ms after a tick.
   const workOf: WorkOf = (replica) => (run) => replica.work(+run.tick === START + 10_000 ? 20_050 : 20)(run)
   const a = startSync(world, 'a', '*/10 * * * * *', workOf)
-  startSync(world, 'b', '*/10 * * * * *', workOf)
   await passUntil(world, START + 15_000)
   void a.jobs.close()
+  await passUntil(world, START + 25_000)
+  startSync(world, 'b', '*/10 * * * * *', workOf)
   await passUntil(world, START + 35_000)
   expect(world.runs.map(({ replica, tick }) => `${replica} ${tick - START}`)).toEqual([
     'a 0',
