@@ -40,25 +40,28 @@ it('consumer: it answers 503 without a price, and replaces a connection that sta
 
 it("a successor starts only when the child process of the guide's leader has exited", async () => {
   const folder = scratchFolder()
-  const [command, log] = [join(folder, 'relay'), join(folder, 'log')]
+  const [command, log] = [join(folder, 'transcoder'), join(folder, 'log')]
   const script = `trap 'sleep 0.3; echo ends >> "${log}"; exit' TERM; echo starts >> "${log}"; while :; do sleep 0.1; done`
   writeFileSync(command, `#!/bin/sh\n${script}\n`, { mode: 0o755 })
   const code = documentedCode('guides/leader-work', '## Stopping the work').replace(
-    "'./relay'",
+    "'./transcoder'",
     JSON.stringify(command),
   )
-  const { relay } = await importWithSources<{ relay: (leadership: Leadership) => Promise<void> }>(
-    'relay',
+  const { transcode } = await importWithSources<{ transcode: (leadership: Leadership) => Promise<void> }>(
+    'transcoder',
     code,
   )
   const lines = () => (existsSync(log) ? readFileSync(log, 'utf8').trim().split('\n') : [])
 
   const space = memorySpace()
   const elections = ['a', 'b'].map((candidateId) =>
-    createElection({ name: 'relay', backend: memory({ space, candidateId, timing: { leaseMs: 60_000 } }) }),
+    createElection({
+      name: 'transcoder',
+      backend: memory({ space, candidateId, timing: { leaseMs: 60_000 } }),
+    }),
   )
   onTestFinished(async () => void (await Promise.all(elections.map(({ close }) => close()))))
-  for (const { start } of elections) await start({ onElected: relay, endless: true })
+  for (const { start } of elections) await start({ onElected: transcode, endless: true })
   await expect.poll(lines, patiently).toEqual(['starts'])
   await elections.find(({ isLeader }) => isLeader)?.close()
   await expect.poll(lines, patiently).toEqual(['starts', 'ends', 'starts'])
