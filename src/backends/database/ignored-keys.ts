@@ -24,7 +24,7 @@ export const prefixOption = (prefix: string): string => `prefix: '${prefix.repla
 /** The settings of a `pg` pool. */
 interface PoolSettings {
   readonly connectionString?: unknown
-  readonly options?: unknown
+  readonly options?: string
 }
 
 /** Checks a URL, or the URL of a pool. Other values of `database` pass. @throws INVALID_OPTIONS */
