@@ -10,7 +10,7 @@ import { POLL_MS, type JobResult, type RemoteJob } from './remote-job.ts'
 
 type AttemptName = Pick<JobRecord, 'tick' | 'triggered' | 'attempt'>
 
-/** The request `id` asks for the attempts that come after `before`. */
+/** A stored request. `before` is the last attempt that it did not cause, which for a trigger is attempt 0. */
 interface RunRequest {
   readonly id: number
   readonly before: AttemptName
