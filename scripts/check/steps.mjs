@@ -90,7 +90,8 @@ const FOR_UPGRADES = { servers: ['postgres', 'redis'], packages: ['postgresql'],
 
 /** What every push has to pass. @type {readonly Step[]} */
 export const pushSteps = [
-  { name: 'quick', commands: [['npm', 'test']], packages: ['openssl'] },
+  // Most CI machines are in UTC, which hides whatever depends on the time zone.
+  { name: 'quick', commands: [['env', 'TZ=Asia/Kathmandu', 'npm', 'test']], packages: ['openssl'] },
   { name: 'source', commands: [node('scripts/verify.mjs', 'source')], isIdle: true },
   { name: 'platform', tests: () => PLATFORM, packages: ['openssl'] },
   { name: 'simulated', tests: longTests(isSimulated) },

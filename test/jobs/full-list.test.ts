@@ -9,7 +9,7 @@ const names = Array.from({ length: 110 }, (_, n) => `${'é'.repeat(95)}-${n}`)
 
 async function replica(world: World, id: string, jobs: readonly string[]) {
   const backend = world.backend(id)
-  const shop = createJobs({ name: 'shop', backend, logger: false })
+  const shop = createJobs({ name: 'shop', backend, timezone: 'UTC', logger: false })
   onTestFinished(() => world.settle(backend.close()))
   for (const job of jobs) shop.cron(job, '0 0 1 7 *', () => undefined)
   await world.pass(5000)
