@@ -151,7 +151,7 @@ class Fleet {
 
   async #operate(jobs: Jobs, endMs: number): Promise<void> {
     const { clock } = this.#world
-    const { pauses, triggers } = this.#log
+    const { pauses } = this.#log
     while (clock.wallMs() < endMs) {
       const window = newPause(clock.wallMs())
       const pausing = this.#upTo(1) < 0.15
@@ -163,8 +163,8 @@ class Fleet {
       window.until = clock.wallMs()
       if (pausing) while (!(await succeeds(jobs.resume('paused')))) await pause(clock, 1000)
       window.liftedAt = clock.wallMs()
-      triggers.asked++
-      if (await succeeds(jobs.trigger('triggered'))) triggers.stored++
+      const confirmed = this.#log.triggering('triggered')
+      if (await succeeds(jobs.trigger('triggered'))) confirmed()
       await succeeds(jobs.cancel('cancelled'))
     }
   }
