@@ -11,6 +11,7 @@ import type { CandidateState, StateTracker } from './candidate-state.ts'
 import type { RetryRule } from './retry-rule.ts'
 import type { DrainedCandidate } from './drained-candidate.ts'
 import type { HealthWatch } from '../health/health.ts'
+import type { HandoverListeners } from '../leadership/handover-requests.ts'
 import type { HeldLeadershipBase } from '../leadership/leadership-base.ts'
 import { logLeadership } from '../logger.ts'
 import type { ElectionSettings } from '../options.ts'
@@ -34,8 +35,9 @@ const SESSIONS_END =
 
 export interface CampaignOptions extends Cancellable {
   /**
-   * Called when an operator asks the leader to give up (`mandate resign`, `mandate transfer`). Stop the work, and then call
-   * `resign()`, or `transfer(to)` if `to` is not null. It is called again only if a request with `force` follows.
+   * Called when an operator asks the leader to give up (`mandate resign`, `mandate transfer`), and with `to: null` whenever
+   * a drain begins. Stop the work, and then call `resign()`, or `transfer(to)` if `to` is not null. After an operator's
+   * request, it is called again only if one with `force` follows.
    * @default the leadership ends immediately, as by these calls
    */
   readonly onHandoverRequest?: ((request: HandoverRequest) => void) | undefined
@@ -43,6 +45,7 @@ export interface CampaignOptions extends Cancellable {
 
 /** Keys of the options of `campaign()` that only Mandate's own modules use. */
 export const ON_RIVAL = Symbol('onRival')
+export const ON_DRAIN = Symbol('onDrain')
 export const HINTS = Symbol('hints')
 
 export interface OwnCampaignOptions extends CampaignOptions {
@@ -50,6 +53,11 @@ export interface OwnCampaignOptions extends CampaignOptions {
    * Called once for each other leadership that the candidate learns of while it waits. Not every store reports them.
    */
   readonly [ON_RIVAL]?: () => void
+  /**
+   * Called in place of `onHandoverRequest` whenever a drain begins while the candidate leads, which may be just before the
+   * campaign resolves. The signal aborts if that drain is called off. The leadership goes on until the caller resigns.
+   */
+  readonly [ON_DRAIN]?: HandoverListeners['onDrain']
   readonly [HINTS]?: Hints
 }
 
@@ -82,7 +90,7 @@ export interface SingleAttempt {
   rivalIsAlive(leader: LeaderRecord): void
 }
 
-interface CampaignPlan extends Pick<CampaignOptions, 'onHandoverRequest'> {
+interface CampaignPlan extends HandoverListeners {
   readonly attempt?: SingleAttempt
   readonly onRival?: (() => void) | undefined
   readonly hints?: Hints | undefined
@@ -163,7 +171,7 @@ async function campaignOnce(
   context: CampaignContext,
   share: SessionShare,
   signal: AbortSignal,
-  { onHandoverRequest, attempt, onRival, hints }: CampaignPlan,
+  { onHandoverRequest, onDrain, attempt, onRival, hints }: CampaignPlan,
 ): Promise<HeldLeadershipBase | undefined> {
   const { settings, health, drain, tracker } = context
   const { name, candidateId } = settings
@@ -174,6 +182,7 @@ async function campaignOnce(
   const entry = new Entry(settings, share.session, {
     hints,
     onHandoverRequest: onHandoverRequest && inCurrentContext(onHandoverRequest),
+    onDrain,
     waiting: () => {
       tracker.waits('standby')
       context.accepted()

@@ -10,7 +10,8 @@ import type {
 } from '../../contract/backend.ts'
 import { HeldAdvisoryLeadership } from '../leadership/advisory-leadership.ts'
 import { leaderOf, type LeaderOf } from '../observe/leader.ts'
-import { leave } from '../leadership/leadership-base.ts'
+import type { HandoverListeners } from '../leadership/handover-requests.ts'
+import { leave } from '../leadership/leave.ts'
 import type { HeldLeadershipBase, Win } from '../leadership/leadership-base.ts'
 import { HeldLeadership } from '../leadership/leadership.ts'
 import type { ElectionSettings } from '../options.ts'
@@ -25,7 +26,7 @@ export type Outcome =
 export type Hints = Pick<CandidacyRequest, 'takesTurns' | 'memos'>
 
 type EntryOptions = Required<Pick<CandidacyEvents, 'waiting' | 'rivalIsAlive'>> &
-  Pick<Win, 'onHandoverRequest'> & { readonly hints?: Hints | undefined }
+  HandoverListeners & { readonly hints?: Hints | undefined }
 
 /** One candidacy, from entering the election to `release()`. */
 export class Entry {
@@ -44,7 +45,7 @@ export class Entry {
 
   constructor(settings: ElectionSettings, session: Session, options: EntryOptions) {
     const { backend, name, exclusivity, priority, metadata } = settings
-    const { waiting, rivalIsAlive, hints, onHandoverRequest } = options
+    const { waiting, rivalIsAlive, hints, onHandoverRequest, onDrain } = options
     const deadlines = deadlinesOf(session, backend.env.clock, backend.timing)
     this.#settings = settings
     this.#session = session
@@ -59,7 +60,14 @@ export class Entry {
           if (this.leadership !== undefined || this.#hasEnded || this.#releasing !== undefined) return
           const tokenScope = session.scopeOf?.(name) ?? session.scope
           const deadline = deadlines.of(renewal)
-          const win = { settings, tokenScope, candidacy: this.#candidacy, deadline, onHandoverRequest }
+          const win = {
+            settings,
+            tokenScope,
+            candidacy: this.#candidacy,
+            deadline,
+            onHandoverRequest,
+            onDrain,
+          }
           const leadership = (this.leadership = leadershipOf(win, token))
           this.#token = token
           trackUntilReleased(session, leadership, settings.releaseOnExit)
@@ -100,9 +108,9 @@ export class Entry {
     return (this.#releasing ??= this.#hasEnded ? Promise.resolve() : leave(this.#candidacy, this.#settings))
   }
 
-  /** Leaves the queue, or gives up the leadership as if an operator had asked for it. */
-  giveWay(): void {
-    if (this.leadership !== undefined) this.leadership.requestHandover({ to: null })
+  /** The machine is drained until `calledOff` aborts, so this leaves the queue, or tells the leadership. */
+  drainBegins(calledOff: AbortSignal): void {
+    if (this.leadership !== undefined) this.leadership.drainBegins(calledOff)
     else void this.release().then(() => this.#decide({ is: 'ended', reason: 'resigned', cause: undefined }))
   }
 }

@@ -12,6 +12,8 @@ export class DrainedCandidate {
   #unwatch: (() => void) | undefined
   #entry: Entry | undefined
   #undrained: (() => void) | undefined
+  /** Aborts when the drain that the candidacies were told of is called off. */
+  #calledOff: AbortController | undefined
 
   constructor(drain: Drain, settings: ElectionSettings) {
     this.#drain = drain
@@ -36,7 +38,7 @@ export class DrainedCandidate {
   /** Registers a candidacy, which will withdraw when the machine is drained. */
   entered(entry: Entry): void {
     this.#entry = entry
-    if (this.#drain.isDrained) entry.giveWay()
+    if (this.#drain.isDrained) this.#tellOfDrain()
   }
 
   /** `mandate drain` waits until this leadership is released, and its work has ended. */
@@ -48,12 +50,24 @@ export class DrainedCandidate {
   close(): void {
     this.#unwatch?.()
     this.#unwatch = undefined
+    this.#forgetDrain()
   }
 
   #check(): void {
     this.#reportProblem()
-    if (this.#drain.isDrained) this.#entry?.giveWay()
-    else this.#undrained?.()
+    if (!this.#drain.isDrained) {
+      this.#forgetDrain()
+      this.#undrained?.()
+    } else if (this.#calledOff === undefined) this.#tellOfDrain()
+  }
+
+  #forgetDrain(): void {
+    this.#calledOff?.abort()
+    this.#calledOff = undefined
+  }
+
+  #tellOfDrain(): void {
+    this.#entry?.drainBegins((this.#calledOff ??= new AbortController()).signal)
   }
 
   #reportProblem(): void {

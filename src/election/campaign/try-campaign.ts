@@ -7,8 +7,9 @@ import type { Backend, Guarantee, LeaderRecord, Session } from '../../contract/b
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { cancelled, linkSignals } from '../../waiting/abort.ts'
-import { campaign, type CampaignContext, type CampaignOptions, type SingleAttempt } from './campaign.ts'
+import { campaign, type CampaignContext, type SingleAttempt } from './campaign.ts'
 import { leaderOf, type LeaderOf } from '../observe/leader.ts'
+import type { HandoverListeners } from '../leadership/handover-requests.ts'
 import type { HeldLeadershipBase } from '../leadership/leadership-base.ts'
 import type { ElectionSettings } from '../options.ts'
 import { leadOnce, type WorkPlan } from '../work/run-work.ts'
@@ -52,9 +53,9 @@ function shareOutcome(settings: ElectionSettings, outcome: Outcome): () => void 
 export function tryCampaign(
   context: CampaignContext,
   signal: AbortSignal,
-  onHandoverRequest?: CampaignOptions['onHandoverRequest'],
+  listeners: HandoverListeners = {},
 ): Promise<Attempted> {
-  const attempted = new Attempt(context).run(signal, onHandoverRequest).finally(() => unshare())
+  const attempted = new Attempt(context).run(signal, listeners).finally(() => unshare())
   const leader = attempted.then(
     (result) => (result.won ? context.entry?.leader : result.leader),
     (error: unknown) => (signal.aborted ? undefined : Promise.reject(error)),
@@ -106,10 +107,7 @@ class Attempt implements SingleAttempt {
     this.#context = context
   }
 
-  async run(
-    signal: AbortSignal,
-    onHandoverRequest: CampaignOptions['onHandoverRequest'],
-  ): Promise<Attempted> {
+  async run(signal: AbortSignal, listeners: HandoverListeners): Promise<Attempted> {
     const { health, settings } = this.#context
     if (health !== null) await health.untilChecked(signal)
     if (signal.aborted) throw cancelled(signal, `the campaign for '${settings.name}'`)
@@ -118,7 +116,7 @@ class Attempt implements SingleAttempt {
     const stop = linkSignals([signal, this.#over.signal])
     this.#checkLater(false)
     try {
-      const leadership = await campaign(this.#context, stop.signal, { onHandoverRequest, attempt: this })
+      const leadership = await campaign(this.#context, stop.signal, { ...listeners, attempt: this })
       return { won: true, leadership }
     } catch (error) {
       if (signal.aborted || this.#verdict === undefined) throw error

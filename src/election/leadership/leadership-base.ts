@@ -1,16 +1,20 @@
 /**
  * The object that a leader holds, from its win to its release. A successor may start as soon as the store has released
- * the election, so the leader's work has to be over by then. However a leadership ends, it therefore takes the same
- * steps: `isValid()` turns false, the signal aborts, the work stops, and only then is the release sent.
- * `leaseSignal` aborts just before the release, or as soon as the lease is lost.
+ * the election, so the leader's work has to be over by then. A leadership therefore moves down this list, and never up:
  *
- * `end` takes the first two steps, synchronously. `release` waits for any work that was registered with `drainFirst`,
- * and takes the last. If the lease runs out instead, the store waits for nobody. The leader then relies on its
- * deadline, which passes before the lease does (`session-deadline.ts`).
+ *     state       entered from         when                               what happens
+ *     leading                          the election is won                `isValid()` is true until the deadline
+ *     stopping    leading              `end()`, as for a resignation      the lease is still renewed while the work stops
+ *     expired     leading, stopping    the deadline passes                the release still waits for the work
+ *     releasing   stopping, expired    the work has stopped               the transfer or the release is sent
+ *     dismissed   any                  the store has ended the candidacy  the session sends whatever is still needed
+ *
+ * `signal` aborts on leaving `leading`, and `leaseSignal` on entering any state below `stopping`. The work that the
+ * release waits for is registered with `drainFirst`. If the lease runs out, the store waits for nobody. The leader then
+ * relies on its deadline, which passes before the lease does (`session-deadline.ts`).
  */
 import { checkCandidateId } from '../../contract/backend.ts'
 import { isFailureElection } from '../../contract/failure-names.ts'
-import { releaseOf } from '../../contract/spread-names.ts'
 import { signalIn } from '../../waiting/call-signal.ts'
 import { UserWork } from '../../waiting/inside-work.ts'
 import { pause } from '../../waiting/pause.ts'
@@ -25,11 +29,35 @@ import type {
 } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { publish } from '../../observability/channels.ts'
+import { HandoverRequests, type HandoverListeners } from './handover-requests.ts'
+import type { LeadershipBase } from './leadership-api.ts'
+import { leave } from './leave.ts'
 import { LossNotice } from './loss-notice.ts'
 import { metadataOf } from '../options.ts'
 import type { ElectionSettings } from '../options.ts'
 import type { Dependent, LiveDeadline } from './session-deadline.ts'
 import { WorkStop } from '../work/work-stop.ts'
+
+const STATES = ['leading', 'stopping', 'expired', 'releasing', 'dismissed'] as const
+type EndedState = Exclude<(typeof STATES)[number], 'leading'>
+type State = { readonly is: 'leading' } | { readonly is: EndedState; readonly ending: Ending }
+
+const LEADING: State = { is: 'leading' }
+
+/** Why a leadership has left `leading`. Later causes do not change it. */
+interface Ending {
+  readonly reason: LossReason
+  readonly cause?: unknown
+  /** The error that was passed to `fail()`. */
+  readonly failure?: { readonly error: unknown }
+  /** A call of `transfer()`, which is carried out before the release. */
+  readonly successor?: Successor
+}
+
+interface Successor extends Cancellable {
+  readonly to: string
+  readonly answer: (is: HandOverResult) => void
+}
 
 /**
  * A symbol instead of a #private name, so that the signals and `lost` can be read through a `Proxy` or a derived object.
@@ -41,67 +69,12 @@ const REPORT_AGAIN_MS = 1000
 
 type HandOverResult = 'done' | 'refused' | 'unknown'
 
-/** The common part of all leaderships. The methods are bound, so you can destructure them: `const { isValid } = leadership`. */
-export interface LeadershipBase {
-  readonly candidateId: string
-  readonly electionName: string
-  /** Aborts when the leadership ends. `isValid()` is false before that, and stays false. */
-  readonly signal: AbortSignal
-  /**
-   * Aborts when a successor may start: the lease is lost, or Mandate no longer waits for the work. In a planned stop that
-   * is later than `signal`, so pass `signal` to waits, and this to requests that should finish. Under `campaign()` nothing
-   * waits for the work, so it aborts right after `signal`.
-   */
-  readonly leaseSignal: AbortSignal
-  /** Resolves with the reason after `signal` has aborted. Never rejects. */
-  readonly lost: Promise<LossReason>
-  /**
-   * Whether this process leads now, by its own clocks. It sends no request and allocates nothing. In time mode no other
-   * candidate leads while this is true. In token mode another candidate may lead at the same time. In an advisory
-   * election, so may a candidate on the other side of a network partition.
-   */
-  isValid(): boolean
-  /** @throws LEADERSHIP_LOST */
-  assertValid(): void
-  /** How long `isValid()` stays true without another renewal, in ms. 0 if it is false. */
-  remainingMs(): number
-  /**
-   * Gives up the leadership: aborts `signal`, and then releases, so that the next candidate leads immediately. Resolves after the
-   * release. In the work of `lead()` it resolves before, because the release waits for the work.
-   * Idempotent. Also resolves if the leadership was lost before.
-   */
-  resign(): Promise<void>
-  /**
-   * Fails the work from a callback, where an exception would not reach it. `signal` aborts at once, and when the work
-   * has stopped, `error` counts as if the work had thrown it. Under `campaign()` the error is reported, and the leadership
-   * is given up. Only the first call counts, and none after the leadership has ended.
-   */
-  fail(error: unknown): void
-  /**
-   * Hands over to the candidate with the id `to`. `signal` aborts first, so the two leaderships never overlap. If that
-   * candidate does not wait in the election, the answer is `refused`, and the leadership is released as by `resign()`.
-   * The handover waits until the work has stopped, and goes ahead even if the call has resolved with `unknown` before
-   * that: at once inside the work, and otherwise after a lease.
-   * @throws UNSUPPORTED, INVALID_OPTIONS
-   */
-  transfer(to: string, o?: Cancellable): Promise<'done' | 'refused' | 'unknown'>
-  /**
-   * Replaces the metadata that observers see. `unknown`: the answer was lost, so the metadata may have changed or not.
-   * @throws UNSUPPORTED, INVALID_OPTIONS, LIMIT_EXCEEDED
-   */
-  proclaim(metadata: Metadata, o?: Cancellable): Promise<'done' | 'was-not-holder' | 'unknown'>
-  /** The same as `resign()`. */
-  [Symbol.asyncDispose](): Promise<void>
-}
-
-export interface Win {
+export interface Win extends HandoverListeners {
   readonly settings: ElectionSettings
   readonly tokenScope: string
   readonly candidacy: Candidacy
   /** The deadline may be shared by all leaderships of a session. */
   readonly deadline: LiveDeadline
-  /** If this is undefined, a handover request ends the leadership immediately. */
-  readonly onHandoverRequest: ((request: HandoverRequest) => unknown) | undefined
 }
 
 export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
@@ -132,26 +105,17 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     },
   }
   readonly #win: Win
-  #working: Promise<unknown> | undefined
   readonly [notice] = new LossNotice()
-  #isHeld = true
-  /** Stays true while the work stops, until the lease is lost or the release is sent. */
-  #isLeased = true
+  #state = LEADING
   #metadata: Metadata
-  #stop: WorkStop | undefined
   /** Whether the win was published. If not, the end is not published either. */
-  #isElected = false
-  #reason: LossReason | undefined
-  /** Whether the session has ended the candidacy, in which case it also sends any release that is needed. */
-  #hasCandidacyEnded = false
+  #isPublished = false
+  /** Created by the first request or drain, which most leaderships never get. */
+  #requests: HandoverRequests | undefined
+  #stop: WorkStop | undefined
+  #working: Promise<unknown> | undefined
   #drained: Promise<void> | undefined
-  /** A call of `transfer`, which is carried out in place of the release. */
-  #successor:
-    | { readonly to: string; readonly o: Cancellable; readonly answer: (is: HandOverResult) => void }
-    | undefined
-  #failure: { readonly error: unknown } | undefined
-  #request: HandoverRequest | undefined
-  #releasing: Promise<void> | undefined
+  #released: Promise<void> | undefined
 
   constructor(win: Win) {
     this.candidateId = win.settings.candidateId
@@ -175,7 +139,20 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   /** Why the leadership ended. Undefined before `signal` aborts. */
   get reason(): LossReason | undefined {
-    return this.#reason
+    return this.#ending?.reason
+  }
+
+  /** The error that was passed to `fail()`. */
+  get failure(): { readonly error: unknown } | undefined {
+    return this.#ending?.failure
+  }
+
+  get #ending(): Ending | undefined {
+    return this.#state.is === 'leading' ? undefined : this.#state.ending
+  }
+
+  get #isLeased(): boolean {
+    return this.#state.is === 'leading' || this.#state.is === 'stopping'
   }
 
   /**
@@ -192,7 +169,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   /** Whether an operator or a drain has requested a handover. */
   get wasAskedToResign(): boolean {
-    return this.#request !== undefined
+    return this.#requests !== undefined
   }
 
   /** Waits for the work once it has been told to stop, and knows how urgent that is. */
@@ -232,18 +209,18 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   /** Reads the clock each time. After a pause, the timer that ends the leadership may not have run yet. */
   readonly isValid = (): boolean => {
-    if (this.#isHeld && this.#win.deadline.holds()) return true
+    if (this.#state.is === 'leading' && this.#win.deadline.holds()) return true
     this[notice].seen()
     return false
   }
 
   /** Like `isValid()`, but does not end a leadership whose deadline has passed. For the simulator. */
   seemsValid(): boolean {
-    return this.#isHeld && this.#win.deadline.seemsToHold()
+    return this.#state.is === 'leading' && this.#win.deadline.seemsToHold()
   }
 
   readonly assertValid = (): void => {
-    if (!this.isValid()) throw this.#lossError(this.#reason ?? this.#win.deadline.lapse ?? 'expired')
+    if (!this.isValid()) throw this.#lossError(this.reason ?? this.#win.deadline.lapse ?? 'expired')
   }
 
   readonly remainingMs = (): number => (this.isValid() ? this.#win.deadline.remainingMs() : 0)
@@ -256,11 +233,10 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
 
   readonly fail = (error: unknown): void => {
     if (!this.isValid()) return
-    this.#failure = { error }
     // Under `campaign()` nothing waits for the work, so nothing else would report its error.
     if (this.#drained === undefined) this.#report(`work of election '${this.electionName}'`, error)
     this.workStop.hurry('unplanned')
-    this.end('resigned', error)
+    this.#enter('stopping', { reason: 'resigned', cause: error, failure: { error } })
   }
 
   readonly transfer = async (to: string, o: Cancellable = {}): Promise<HandOverResult> => {
@@ -277,13 +253,12 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
       return 'refused'
     }
     return new Promise((answer) => {
-      this.#successor = { to, o: { signal }, answer }
       void this.#isHeldUpByWork().then((isHeldUp) => isHeldUp && answer('unknown'))
-      this.end('transferred')
+      this.#enter('stopping', { reason: 'transferred', successor: { to, signal, answer } })
     })
   }
 
-  /** Whether the work delays a transfer for too long. It may be awaiting the transfer, even if the stack does not show it. */
+  /** Whether the work delays a transfer for too long. It may be awaiting the transfer, even from another context. */
   async #isHeldUpByWork(): Promise<boolean> {
     if (this.#drained === undefined) return false
     if (this.userWork?.isCurrent === true) return true
@@ -314,75 +289,70 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   endedByStore(reason: LossReason, cause: unknown): void {
-    this.#hasCandidacyEnded = true
-    this.#loseLease(reason, cause)
+    this.#loseLease('dismissed', { reason, cause })
   }
 
-  /** Only the first handover request counts, except that a forced one may follow it, even while the work stops. */
+  /** A forced request also counts while the work stops. */
   requestHandover(request: HandoverRequest): void {
-    const isRepeated = this.#request !== undefined && (request.force !== true || this.#request.force === true)
     if (request.force === true) this.workStop.hurry('forced')
-    if (isRepeated || !this.isValid()) return
-    this.#request = request
-    this.#carryOut(request).catch((error: unknown) => {
+    this.#ask((requests) => requests.requested(request))
+  }
+
+  /** The machine is drained from now until `calledOff` aborts. */
+  drainBegins(calledOff: AbortSignal): void {
+    this.#ask((requests) => requests.drained(calledOff))
+  }
+
+  #ask(ask: (requests: HandoverRequests) => Promise<void>): void {
+    if (!this.isValid()) return
+    ask((this.#requests ??= new HandoverRequests(this, this.#win))).catch((error: unknown) => {
       this.#report(`an operator's request about election '${this.electionName}'`, error)
     })
   }
 
-  async #carryOut(request: HandoverRequest): Promise<void> {
-    if (this.#win.onHandoverRequest !== undefined) await this.#win.onHandoverRequest(request)
-    else if (request.to === null) this.end('resigned')
-    else await this.transfer(request.to)
+  // ---- the transitions ----------------------------------------------------------------------------------------------
+
+  /** Ends the leadership in this process, and starts its release. Only the first call counts. */
+  end(reason: LossReason, cause?: unknown): void {
+    this.#enter('stopping', { reason, cause })
   }
 
-  // ---- the end ------------------------------------------------------------------------------------------------------
-
   expire(): void {
-    this.#loseLease('expired')
+    this.#loseLease('expired', { reason: 'expired' })
   }
 
   /** The lease may also be lost while the work stops, which turns a planned stop into an unplanned one. */
-  #loseLease(reason: LossReason, cause?: unknown): void {
-    this.#forgetLease()
+  #loseLease(state: 'expired' | 'dismissed', ending: Ending): void {
     this.workStop.hurry('unplanned')
-    this.end(reason, cause)
-    this.#abortLeaseSignal(this.#win.deadline.lapse ?? reason, cause)
-  }
-
-  #abortLeaseSignal(reason: LossReason, cause?: unknown): void {
-    this[notice].announceLeaseEnd(() => this.#lossError(reason, cause))
-  }
-
-  #forgetLease(): void {
-    this.#isLeased = false
-    this.#win.deadline.remove(this)
-  }
-
-  /** The error that was passed to `fail()`. */
-  get failure(): { readonly error: unknown } | undefined {
-    return this.#failure
+    this.#enter(state, ending)
   }
 
   /**
-   * Ends the leadership in this process, and starts its release. The signal's listeners run inside this call, and may
-   * check `isValid()` or end the leadership again, so its state changes before they are told. The release starts even
-   * if one of them throws, or the session would go on renewing an election that nobody leads.
+   * Makes every transition. The listeners of the signals run inside this call, and may check `isValid()` or end the
+   * leadership again, so the state changes before they are told.
    *
-   * Only the first call counts. If a check has already found the deadline passed, the leadership ended then, and keeps
-   * that reason.
+   * If a check has already found the deadline passed, the leadership ended then, and keeps that reason.
    */
-  end(reason: LossReason, cause?: unknown): void {
-    this.#isHeld = false
-    if (this.#reason !== undefined) return
-    const firstReason = this.#win.deadline.lapse ?? reason
-    this.#reason = firstReason
-    if (firstReason !== 'resigned' && firstReason !== 'transferred') this.workStop.hurry('unplanned')
+  #enter(state: EndedState, given: Ending): void {
+    const before = this.#state
+    if (STATES.indexOf(state) <= STATES.indexOf(before.is)) return
+    const ending = { ...given, reason: this.#win.deadline.lapse ?? given.reason }
+    this.#state = { is: state, ending: this.#ending ?? ending }
+    if (state !== 'stopping') this.#win.deadline.remove(this)
+    if (before.is === 'leading') this.#announce(ending)
+    if (state !== 'stopping')
+      this[notice].announceLeaseEnd(() => this.#lossError(ending.reason, ending.cause))
+  }
+
+  /** The release starts even if a listener throws, or the session would go on renewing an election that nobody leads. */
+  #announce({ reason, cause }: Ending): void {
+    if (reason !== 'resigned' && reason !== 'transferred') this.workStop.hurry('unplanned')
     try {
-      this[notice].announce(firstReason, () => this.#lossError(firstReason, cause))
+      this[notice].announce(reason, () => this.#lossError(reason, cause))
     } finally {
       void this.release()
     }
-    if (this.#isElected) publish('mandate:lost', () => ({ ...this.#about(), reason: firstReason }))
+    if (this.#isPublished) publish('mandate:lost', () => ({ ...this.#about(), reason }))
   }
 
   /**
@@ -402,15 +372,10 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     this.#working = working
   }
 
-  /**
-   * Ends the leadership, and resolves when the store has released it. Never rejects.
-   *
-   * This method and `end` call each other, so that a caller of either gets both, with the end first. That does not
-   * loop: `end` returns early once it has a reason, and all calls of this method share one release.
-   */
+  /** Ends the leadership, and resolves when the store has released it. All calls share one release. Never rejects. */
   release(): Promise<void> {
     this.end('resigned')
-    return (this.#releasing ??= this.#releaseWhenDrained())
+    return (this.#released ??= this.#releaseWhenDrained())
   }
 
   /**
@@ -419,21 +384,19 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
    */
   async #releaseWhenDrained(): Promise<void> {
     await this.#drained
-    this.#forgetLease()
-    this.#abortLeaseSignal(this.#reason ?? 'resigned')
-    const { candidacy, settings } = this.#win
-    if (this.#successor !== undefined) {
-      const { to, o, answer } = this.#successor
-      let is: HandOverResult = 'refused'
-      try {
-        if (!this.#hasCandidacyEnded) is = await candidacy.transfer(to, o)
-      } catch (error) {
-        is = 'unknown'
-        this.#report(`transfer of election '${this.electionName}'`, error)
-      }
-      answer(is)
+    const { reason, successor } = this.#ending!
+    this.#enter('releasing', { reason })
+    if (successor !== undefined) successor.answer(await this.#sendTransfer(successor))
+    if (this.#state.is === 'releasing') await leave(this.#win.candidacy, this.#win.settings)
+  }
+
+  async #sendTransfer({ to, signal }: Successor): Promise<HandOverResult> {
+    try {
+      return this.#state.is === 'releasing' ? await this.#win.candidacy.transfer(to, { signal }) : 'refused'
+    } catch (error) {
+      this.#report(`transfer of election '${this.electionName}'`, error)
+      return 'unknown'
     }
-    if (!this.#hasCandidacyEnded) await leave(candidacy, settings)
   }
 
   // ---- diagnostics ------------------------------------------------------------------------------------------------
@@ -441,18 +404,18 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   /** Called when the campaign resolves with this leadership. */
   elected(): void {
     if (isFailureElection(this.electionName)) return
-    this.#isElected = true
+    this.#isPublished = true
     publish('mandate:elected', () => ({ ...this.#about(), tokenScope: this.#win.tokenScope }))
   }
 
   renewed(): void {
-    if (!this.#isHeld || isFailureElection(this.electionName)) return
+    if (this.#state.is !== 'leading' || isFailureElection(this.electionName)) return
     publish('mandate:renewed', () => ({ ...this.#about(), remainingMs: this.remainingMs() }))
   }
 
   /** Resolves with false if it should be tried again. A refusal is final, and the log has the same report. */
   async #addToMetadata(added: Metadata): Promise<boolean> {
-    const isAboutToRelease = !this.#isHeld && Object.keys(added).length === 0
+    const isAboutToRelease = this.#state.is !== 'leading' && Object.keys(added).length === 0
     if (isAboutToRelease || this.leasedMs === 0 || !this.#capabilities.proclaim) return true
     try {
       const metadata = metadataOf({ ...this.#metadata, ...added }, this.#capabilities, 'metadata')
@@ -492,19 +455,5 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
       { election: this.electionName, token: this.tokenText, reason },
       { cause },
     )
-  }
-}
-
-/** Leaves a candidacy, and reports a failure. Never rejects: the store frees the election when the lease has run out. */
-export async function leave(candidacy: Candidacy, { name, env }: ElectionSettings): Promise<void> {
-  try {
-    if ((await candidacy.leave({})) !== 'unknown' || candidacy.hasReported === true) return
-    throw new MandateError(
-      'BACKEND_UNAVAILABLE',
-      'no answer; the store frees the election when the lease has run out',
-      {},
-    )
-  } catch (error) {
-    env.report({ during: releaseOf(name), activity: 'release', error })
   }
 }

@@ -1,6 +1,6 @@
 import type { Exclusivity } from '../../contract/backend.ts'
-import { HeldLeadershipBase } from './leadership-base.ts'
-import type { LeadershipBase, Win } from './leadership-base.ts'
+import type { LeadershipBase } from './leadership-api.ts'
+import { HeldLeadershipBase, type Win } from './leadership-base.ts'
 
 export interface LeadershipJson {
   readonly election: string

@@ -2,7 +2,7 @@ import type { Guarantee } from '../../contract/backend.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import type { LeaderOf } from '../observe/leader.ts'
-import type { LeadershipBase } from '../leadership/leadership-base.ts'
+import type { LeadershipBase } from '../leadership/leadership-api.ts'
 import { statesOf, type StateSource } from '../observe/observe.ts'
 
 /** How long `start()` waits for the store to accept or refuse the candidate. */

@@ -2,7 +2,7 @@ import type { BackendEnv, Guarantee, LossReason } from '../../contract/backend.t
 import { invalidOption } from '../../input/invalid-option.ts'
 import type { LeadershipOf } from '../leadership/advisory-leadership.ts'
 import { endlessWork } from './endless.ts'
-import type { LeadershipBase } from '../leadership/leadership-base.ts'
+import type { LeadershipBase } from '../leadership/leadership-api.ts'
 import { isAbort, type AnyWork } from './run-work.ts'
 
 export interface StartOptions<G extends Guarantee = 'linearizable'> {

@@ -1,0 +1,18 @@
+import type { Candidacy } from '../../contract/backend.ts'
+import { releaseOf } from '../../contract/spread-names.ts'
+import { MandateError } from '../../errors.ts'
+import type { ElectionSettings } from '../options.ts'
+
+/** Leaves a candidacy, and reports a failure. Never rejects: the store frees the election when the lease has run out. */
+export async function leave(candidacy: Candidacy, { name, env }: ElectionSettings): Promise<void> {
+  try {
+    if ((await candidacy.leave({})) !== 'unknown' || candidacy.hasReported === true) return
+    throw new MandateError(
+      'BACKEND_UNAVAILABLE',
+      'no answer; the store frees the election when the lease has run out',
+      {},
+    )
+  } catch (error) {
+    env.report({ during: releaseOf(name), activity: 'release', error })
+  }
+}
