@@ -14,13 +14,9 @@ export interface Watched extends RaftBackend {
   readonly failures: readonly BackgroundFailure[]
 }
 
-/** Ports that this process has given out. A free one may be reserved for a peer that does not listen yet. */
-const taken = new Set<number>()
-
 /** The addresses of peers that do not run yet. */
 export async function peerTable(...ids: readonly string[]): Promise<Peers> {
-  const ports = (await freePorts(4 * ids.length)).filter((port) => !taken.has(port)).slice(0, ids.length)
-  for (const port of ports) taken.add(port)
+  const ports = await freePorts(ids.length)
   return Object.fromEntries(ids.map((id, index) => [id, `127.0.0.1:${ports[index]}`]))
 }
 
