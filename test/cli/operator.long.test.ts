@@ -156,7 +156,7 @@ describe('an operator', { concurrent: true }, () => {
   }) => {
     const cluster = await Cluster.plan(stage)
     const peers = [cluster.peer('b'), cluster.peer('c')]
-    const run = cluster.run('a', '--', node, job, 'orderly')
+    const run = cluster.run('a', '--lease', '10m', '--', node, job, 'orderly')
     await run.commandPid()
     const alone = await cluster.ask('resign', 'job', '--wait', '1m')
     expect(alone.code, alone.stderr).toBe(0)
@@ -164,7 +164,7 @@ describe('an operator', { concurrent: true }, () => {
     await run.commandPid(2)
     run.kill('SIGTERM')
     await run.ended
-    const last = cluster.run('a', '--on-loss', 'exit', '--', node, job, 'orderly')
+    const last = cluster.run('a', '--lease', '10m', '--on-loss', 'exit', '--', node, job, 'orderly')
     await last.commandPid()
     await cluster.ask('resign', 'job', '--wait', '1m')
     expect(await last.ended, last.stderr).toBe(79)
@@ -174,7 +174,8 @@ describe('an operator', { concurrent: true }, () => {
   test('a leader also resigns between two runs of its command', async ({ stage }) => {
     const cluster = await Cluster.plan(stage)
     const peers = [cluster.peer('b'), cluster.peer('c')]
-    const run = cluster.run('a', '--restart', 'always', '--', 'sh', '-c', 'exit 1')
+    // The command succeeds, because after seven failures `run` would resign before a slow operator has asked.
+    const run = cluster.run('a', '--lease', '10m', '--restart', 'always', '--', 'true')
     // By then the pauses are longer than a run of the command.
     await until(
       () => run.events('exited').length >= 5,
