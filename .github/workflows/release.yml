@@ -28,7 +28,7 @@ jobs:
     needs: [checks, upgrade-stores]
     permissions:
       contents: read
-      id-token: write # for the provenance that npm shows beside the package
+      id-token: write # npm recognizes its trusted publisher by this token
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
@@ -42,7 +42,7 @@ jobs:
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: .ci/run matrix
-      - name: Provenance needs the address of this repository
+      - name: npm compares the package's repository with the publisher's
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
       - name: Publish, unless this version was published by hand
-        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --provenance --access public
+        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --access public
