@@ -19,7 +19,11 @@ const { migrateInTurn } = await documentedExample<{
 const drainFolder = join(tmpdir(), `mandate-recipes-drained-${process.pid}`)
 vi.stubEnv('MANDATE_DRAIN_FOLDER', drainFolder)
 
-type BackendOf = (options: { database: string; leaseMs: number; onBackgroundFailure(): void }) => Backend
+export type BackendOf = (options: {
+  database: string
+  leaseMs: number
+  onBackgroundFailure(): void
+}) => Backend
 
 export function testRecipes(backendOf: BackendOf, url: () => string): void {
   /** Each backend stands for a process. */

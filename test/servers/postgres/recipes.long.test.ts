@@ -11,11 +11,16 @@ import { createElection, type Backend } from '../../../src/index.ts'
 import { documentedExample } from '../../conformance/documented-example.ts'
 import { PostgresServer } from '../postgres.ts'
 import { testRecipes } from '../recipes.ts'
+import { testSwitch, type Recipe } from '../switch-recipes.ts'
 
 const { fromKnex, fromTypeOrm } = await documentedExample<{
   fromKnex: (db: Knex) => Promise<Backend>
   fromTypeOrm: (dataSource: DataSource) => Backend
 }>('guides/replacing', '## A connection from Knex or TypeORM')
+const { withOldLock } = await documentedExample<{ withOldLock: Recipe<number> }>(
+  'guides/replacing',
+  '### From an advisory lock',
+)
 
 let server: PostgresServer
 
@@ -25,6 +30,27 @@ beforeAll(async () => {
 afterAll(() => server.close())
 
 testRecipes(postgres, () => server.url)
+
+testSwitch({
+  backendOf: postgres,
+  recipe: withOldLock,
+  url: () => server.url,
+  keyOf: (test) => test,
+  async oldLock(key) {
+    const client = await server.client()
+    return {
+      tryTake: async () =>
+        (await client.query('SELECT pg_try_advisory_lock($1) AS held', [key])).rows[0].held === true,
+      release: () => client.query('SELECT pg_advisory_unlock($1)', [key]),
+    }
+  },
+  async steal(key, old) {
+    const holders = `pg_locks WHERE locktype = 'advisory' AND objid = ${key} AND mode = 'ShareLock'`
+    const endHoldersAndTake = () =>
+      server.run(`SELECT pg_terminate_backend(pid, 20000) FROM ${holders}`).then(() => old.tryTake())
+    await expect.poll(endHoldersAndTake).toBe(true)
+  },
+})
 
 it('the connections from Knex and TypeORM share an election', async () => {
   const db = knex({ client: 'pg', connection: server.url })

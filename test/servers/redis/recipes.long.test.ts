@@ -1,8 +1,14 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
-import { documentedCode } from '../../conformance/documented-example.ts'
+import { documentedCode, documentedExample } from '../../conformance/documented-example.ts'
 import { testRecipes } from '../recipes.ts'
 import { RedisServer } from '../redis.ts'
+import { testSwitch, type Recipe } from '../switch-recipes.ts'
+
+const { withOldKey } = await documentedExample<{ withOldKey: Recipe<string> }>(
+  'guides/replacing',
+  '### From a Redis key',
+)
 
 let server: RedisServer
 
@@ -12,6 +18,18 @@ beforeAll(async () => {
 afterAll(() => server.close())
 
 testRecipes(redis, () => server.url)
+
+testSwitch({
+  backendOf: redis,
+  recipe: withOldKey,
+  url: () => server.url,
+  keyOf: (test) => `lock-${test}`,
+  oldLock: async (key) => ({
+    tryTake: async () => (await server.operator.set(key, 'old', 'PX', 600_000, 'NX')) === 'OK',
+    release: () => server.operator.del(key),
+  }),
+  steal: async (key) => void (await server.operator.set(key, 'old', 'PX', 600_000)),
+})
 
 it.each([
   { former: 9n, newer: 10n },
