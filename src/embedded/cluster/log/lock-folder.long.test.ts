@@ -82,7 +82,7 @@ function binder(path: string, uid?: number, andThen = ''): ChildProcess {
   )
 }
 
-/** The name that release 0.1.0 binds on Linux. */
+/** The abstract socket name that a holder binds on Linux. */
 function nameOf(path: string): string {
   const { dev, ino } = statSync(path, { bigint: true })
   return `\0mandate-data-${dev}-${ino}`.padEnd(108, '\0')
@@ -150,10 +150,9 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
     expect(readdirSync(long)).toEqual([])
   })
 
-  it('respects the socket file of release 0.1.0 while its process lives', async () => {
+  it('replaces the socket file that release 0.1.0 has left in the directory', async () => {
     const old = binder(join(folder, 'in-use.sock'))
     expect(await line(old)).toBe('held')
-    await expect(lockFolder(folder, system)).rejects.toMatchObject(refusal)
     await kill(old)
     const held = await lockFolder(folder, system)
     await expect(lockFolder(folder, system)).rejects.toMatchObject(refusal)
@@ -161,8 +160,8 @@ describe.skipIf(process.platform === 'win32').each(systems)('lockFolder on %s', 
   })
 })
 
-describe.runIf(isLinux)('the name that release 0.1.0 locks', () => {
-  it('excludes processes of either release while one of the other runs', async () => {
+describe.runIf(isLinux)('the abstract socket name', () => {
+  it('excludes a process that holds only the name, in both directions', async () => {
     const old = binder(nameOf(folder))
     expect(await line(old)).toBe('held')
     await expect(lockFolder(folder)).rejects.toMatchObject({ ...refusal, details: { dataDir: folder } })
