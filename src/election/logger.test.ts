@@ -48,6 +48,13 @@ describe('a logger gets each win and each loss', () => {
     )
   })
 
+  it('as a function with methods, like roarr', async () => {
+    const stream = new PassThrough()
+    const write = (message: string): void => void stream.write(`${message}\n`)
+    const logger = Object.assign(() => undefined, { info: write, warn: write })
+    expect(await linesOf(logger, stream)).toEqual(messages)
+  })
+
   it('as a logger of winston', async () => {
     const stream = new PassThrough()
     const logger = winston.createLogger({ transports: new winston.transports.Stream({ stream }) })
@@ -75,11 +82,14 @@ it.each(['throws', 'rejects'])('reports a logger that %s, and leads anyway', asy
   expect(process.failures).toMatchObject([failure, failure, failure])
 })
 
-it.each([null, true, 'info', { info: () => undefined }])('refuses %j as a logger', (logger) => {
-  expect(() => createElection({ name: 'billing', backend: memory(), logger: logger as never })).toThrow(
-    refusalOf('logger'),
-  )
-})
+it.each([null, true, 'info', { info: () => undefined }, () => undefined])(
+  'refuses %j as a logger',
+  (logger) => {
+    expect(() => createElection({ name: 'billing', backend: memory(), logger: logger as never })).toThrow(
+      refusalOf('logger'),
+    )
+  },
+)
 
 describe('without a logger', () => {
   const built = new URL('../../dist/src', import.meta.url).href
