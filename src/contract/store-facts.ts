@@ -9,7 +9,7 @@ export interface StoreFacts {
   readonly connections?: { readonly login: string; readonly open: number; readonly limit: number | null }
   /** Problems that a test election would not reveal. Each becomes a failed check. */
   readonly problems?: readonly Finding[]
-  /** What could not be checked. Each becomes a check that passes with a warning. */
+  /** What could not be checked, or only costs time. Each becomes a check that passes with a warning. */
   readonly warnings?: readonly Finding[]
 }
 

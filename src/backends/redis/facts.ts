@@ -3,12 +3,18 @@ import { settledOrAborted } from '../../waiting/abort.ts'
 import { redisOptions } from '../database/client-tls.ts'
 import { loadIoRedis } from './client-of-url.ts'
 import { unlessRefused } from './failures.ts'
-import { evictionIn } from './features.ts'
+import { evictionIn, GRANT_INFO } from './features.ts'
 
 const HIDDEN_EVICTION = {
   name: 'eviction',
   found: 'could not look: the server does not report its maxmemory-policy to this user',
   fix: "check in your provider's settings that eviction is off, or limited to keys with a TTL",
+}
+
+const REFUSED_INFO = {
+  name: 'INFO',
+  found: 'the server refuses it, so failovers go unseen, and every process waits a lease before it leads',
+  fix: GRANT_INFO,
 }
 
 export async function redisFacts(url: string, signal: AbortSignal): Promise<StoreFacts> {
@@ -32,7 +38,11 @@ export async function redisFacts(url: string, signal: AbortSignal): Promise<Stor
     const [, product, version] =
       /(valkey)_version:(\S+)/.exec(String(server)) ?? /(redis)_version:(\S+)/.exec(String(server)) ?? []
     const wallMs = Array.isArray(time) ? Number(time[0]) * 1000 + 500 : undefined
-    return { product, version, wallMs, warnings: evictionIn(memory) === undefined ? [HIDDEN_EVICTION] : [] }
+    const warnings = [
+      ...(server === undefined ? [REFUSED_INFO] : []),
+      ...(evictionIn(memory) === undefined ? [HIDDEN_EVICTION] : []),
+    ]
+    return { product, version, wallMs, warnings }
   } finally {
     client.disconnect()
   }

@@ -7,6 +7,8 @@ import { scripts } from './scripts.ts'
 export interface Features {
   /** Where the replication id can be read, which changes with each restart and failover. */
   readonly identity: 'script' | 'command' | 'none'
+  /** True if the server refuses INFO altogether, as under the ACL `+@all -@dangerous`. */
+  readonly refusesInfo: boolean
   readonly time: 'script' | 'command'
   readonly canPublish: boolean
   /** False if EVALSHA is refused, as for a user who has only `+eval`. */
@@ -14,6 +16,8 @@ export interface Features {
   /** See `evictionIn`. */
   readonly eviction: string | undefined
 }
+
+export const GRANT_INFO = 'grant this user the command INFO, with ACL SETUSER NAME +info'
 
 export function identityIn(info: unknown): string | null {
   const id = /master_replid:(\w+)/.exec(String(info))?.[1]
@@ -46,6 +50,7 @@ export async function featuresOf(
   ])
   return {
     identity: identityIn(info) !== null ? 'script' : identityIn(outerInfo) !== null ? 'command' : 'none',
+    refusesInfo: outerInfo === undefined,
     time: time === undefined ? 'command' : 'script',
     canPublish: published !== undefined,
     takesHashes,

@@ -1,5 +1,7 @@
-import { it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
+import { redisFacts } from '../../../src/backends/redis/facts.ts'
+import { createElection } from '../../../src/election/election.ts'
 import { playExits } from '../release-on-exit.ts'
 import { playProfile, rewritingProxy } from '../hosted-profile.ts'
 import { RedisServer } from '../redis.ts'
@@ -21,6 +23,24 @@ it.each([
     (options) => redis({ database, ...options }),
     () => server.operator.flushall(),
   )
+})
+
+it('the warning and doctor say to grant INFO, and stop once it is granted', async () => {
+  const server = await RedisServer.start()
+  onTestFinished(() => server.close())
+  const database = `redis://app:secret@${server.address}`
+  const advice = async (...rights: string[]): Promise<string[]> => {
+    await server.operator.call('ACL', 'SETUSER', 'app', 'on', '>secret', '~*', '&*', ...rights)
+    const said: string[] = []
+    const onBackgroundFailure = ({ error }: { error: unknown }): void => void said.push(String(error))
+    const backend = redis({ database, leaseMs: 4000, onBackgroundFailure })
+    await createElection({ name: 'billing', backend }).campaign()
+    await backend.close()
+    const { warnings = [] } = await redisFacts(database, AbortSignal.timeout(20_000))
+    return [...said, ...warnings.map(({ fix }) => fix)].filter((text) => text.includes('+info'))
+  }
+  expect(await advice('+@all', '-@dangerous')).toHaveLength(2)
+  expect(await advice('+info')).toEqual([])
 })
 
 it('a process that exits releases its elections', async () => {
