@@ -1,6 +1,6 @@
 /** Messages between peers, and with clients. They may be lost with a connection. Within one lane they stay in order. */
 
-import type { Role } from './connector.ts'
+import type { CertificateExpiry, Role } from './connector.ts'
 import type { FailureKind } from '../errors/kinds.ts'
 
 /**
@@ -33,6 +33,8 @@ export interface Transport<PeerMessage, FromClient, ToClient> {
   sendToClient(client: ClientId, message: ToClient): void
   /** Returns why a peer is not connected, for `status` and the no-quorum warning, or undefined if it is connected. */
   problem(peer: string): string | undefined
+  /** Those of its connector, for `status`. */
+  expiries?(): readonly CertificateExpiry[] | undefined
   /** The kind of `problem`. */
   problemKind?(peer: string): FailureKind | undefined
   /** Whether the peer has a connection on which it sends to this one. @default true */

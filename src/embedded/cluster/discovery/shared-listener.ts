@@ -23,6 +23,7 @@ export async function lastingListener(connector: Connector, address: string): Pr
   })
   return {
     address: listening.address,
+    expiries: connector.expiries,
     dial: connector.dial.bind(connector),
     listen: (_, next) => {
       target = next

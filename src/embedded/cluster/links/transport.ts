@@ -4,7 +4,7 @@
  */
 import { MandateError } from '../../../errors.ts'
 import type { Timer } from '../../../seams/clock.ts'
-import type { Connector } from '../../../seams/connector.ts'
+import type { CertificateExpiry, Connector } from '../../../seams/connector.ts'
 import type { Random } from '../../../seams/random.ts'
 import type { ClientId, Lane, Transport, TransportEvents } from '../../../seams/transport.ts'
 import type { ErrorReply, GatewayMessage, HolderMessage, PeerMessage } from '../wire/messages.ts'
@@ -169,6 +169,10 @@ class LinkedTransport<ToPeer, FromHolder, ToHolder> implements PeerTransport<ToP
 
   problem(peer: string): string | undefined {
     return this.#links.get(peer)?.problem?.reason
+  }
+
+  expiries(): readonly CertificateExpiry[] | undefined {
+    return this.#options.connector.expiries?.()
   }
 
   problemKind(peer: string): FailureKind | undefined {

@@ -8,7 +8,10 @@ const ONE_WAY = 'it is reachable, but does not connect back; check its list of p
 
 interface StatusDeps {
   readonly contacts: PeerContacts
-  readonly transport: Pick<Transport<never, never, never>, 'problem' | 'problemKind' | 'receivesFrom'>
+  readonly transport: Pick<
+    Transport<never, never, never>,
+    'problem' | 'problemKind' | 'receivesFrom' | 'expiries'
+  >
   readonly disk: Pick<DiskQueue<never>, 'lastWriteMs' | 'problem'>
 }
 
@@ -19,6 +22,7 @@ export function peerStatus(
 ): PeerStatus {
   const now = clock.monotonicMs()
   const { lastWriteMs } = disk
+  const expiries = transport.expiries?.()
   return {
     peer: self,
     cluster,
@@ -33,6 +37,7 @@ export function peerStatus(
     logBytes: storage.bytes(),
     logBytesMax: Number.MAX_SAFE_INTEGER,
     ...(lastWriteMs !== undefined && { lastWriteMs }),
+    ...(expiries !== undefined && { expiries }),
     peers: Object.entries(gateways).map(([id, address]) =>
       id === self
         ? { id, address, reachable: true, lastHeardMs: 0, problem: disk.problem ?? null }

@@ -7,7 +7,7 @@ import { isIP } from 'node:net'
 import { checkServerIdentity, createSecureContext } from 'node:tls'
 import type { ConnectionOptions, PeerCertificate, TLSSocket, TlsOptions } from 'node:tls'
 import { MandateError } from '../../../errors.ts'
-import { roles, type Identity, type Role } from '../../../seams/connector.ts'
+import { roles, type CertificateExpiry, type Identity, type Role } from '../../../seams/connector.ts'
 import { otherRuntime } from '../../../system/other-runtime.ts'
 import { beginsWithCertificate, pemOf } from '../../../system/tls/pem.ts'
 import { expiryCheck } from '../../../system/tls/certificate-expiry.ts'
@@ -20,7 +20,7 @@ import {
   checkKeyPair,
 } from '../../../system/tls/credential-files.ts'
 import { addressIn } from '../../../input/address.ts'
-import { damageIn } from '../../../system/tls/inspect.ts'
+import { damageIn, validityOf } from '../../../system/tls/inspect.ts'
 
 /** Paths of PEM files. */
 export interface TlsFiles {
@@ -42,6 +42,8 @@ export interface Credentials {
   /** The options for a new connection. */
   client(): ConnectionOptions
   server(): TlsOptions
+  /** Absent with a shared secret. */
+  readonly expiries?: (() => readonly CertificateExpiry[]) | undefined
   /** Returns the identity of the other end, which dialled or was dialled. A string is the reason for refusing it. */
   identityOf(socket: TLSSocket, end: 'dialled' | 'was dialled'): Identity | string
 }
@@ -93,6 +95,7 @@ function certificates(
       server: { ...texts, requestCert: true, rejectUnauthorized: false },
       // `identityOf` compares the names, because a peer is known by its id.
       client: { secureContext, checkServerIdentity: () => undefined },
+      expiries: [...expiryOf('certificate', cert), ...expiryOf('CA', ca)],
       expiryChecks: [expiryCheck(certFile, 'chain', cert, report), expiryCheck(caFile, 'bundle', ca, report)],
     }
   }
@@ -119,6 +122,7 @@ function certificates(
   return {
     client: () => read().client,
     server: () => read().server,
+    expiries: () => read().expiries,
     identityOf(socket) {
       const certificate = socket.getPeerCertificate()
       if (Object.keys(certificate).length === 0)
@@ -129,6 +133,11 @@ function certificates(
       return identity
     },
   }
+}
+
+function expiryOf(of: CertificateExpiry['of'], pem: string): CertificateExpiry[] {
+  const validity = validityOf(pem, of === 'CA' ? 'bundle' : 'chain')
+  return validity === undefined ? [] : [{ of, untilMs: validity.untilMs, lifetimeMs: validity.lifetimeMs }]
 }
 
 function refusalOf(certificate: PeerCertificate, code: string): string {

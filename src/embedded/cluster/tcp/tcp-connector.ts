@@ -37,6 +37,7 @@ export function tcpConnector(options: TcpConnectorOptions): Connector {
   for (const address of known) names.refresh(parseAddress(address).host)
   return {
     flush: TcpConnection.flushAll,
+    expiries: credentials?.expiries,
     dial(address, maxQueuedBytes, { connecting, accepted, connected, failed }) {
       const parsed = addressIn(address)
       if (parsed === undefined)
