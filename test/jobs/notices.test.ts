@@ -6,7 +6,7 @@ import { isMandateError } from '../../src/errors.ts'
 import { controlsElection, jobElection } from '../../src/jobs/format/names.ts'
 import type { StoredJob } from '../../src/jobs/format/record.ts'
 import { createJobs } from '../../src/jobs/index.ts'
-import type { Notice } from '../../src/jobs/rules/turn-rule.ts'
+import type { Notice } from '../../src/jobs/format/notice.ts'
 import { scene } from '../support/database/scene.ts'
 import { HOUR_MS, MINUTE_MS } from './replicas.ts'
 

@@ -47,6 +47,20 @@ test.each<[string, unknown]>([
   expect((await recordAfter(() => result)).outcome).toBe('succeeded')
 })
 
+test.each<[string, number, () => unknown]>([
+  ['pending promises', 1, () => [Promise.resolve(), new Promise(() => undefined)]],
+  ['lazy queries', 1, () => [Object.defineProperty({}, 'then', { value: () => expect.unreachable() })]],
+  ['promises that have settled', 0, () => [Promise.resolve('<pending>')]],
+  ['rows', 0, () => [{ id: 1 }, null]],
+])('runs that return a list of %s succeed, with %i warnings in all', async (_, count, work) => {
+  const world = testWorld()
+  const a = world.start('a')
+  a.jobs.every('report', MINUTE_MS, work)
+  await world.pass(2.5 * MINUTE_MS)
+  expect((await recordIn(world, a)).counts).toMatchObject({ succeeded: 3, failed: 0 })
+  expect(world.advice).toEqual(Array(count).fill(expect.stringMatching(/job 'report'.*Promise\.all/)))
+})
+
 test('run() hands an Observable to its caller', async () => {
   const world = testWorld()
   const { jobs } = world.start('a')

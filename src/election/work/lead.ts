@@ -10,6 +10,7 @@ import type { Guarantee } from '../../contract/backend.ts'
 import { campaign, reportRetried } from '../campaign/campaign.ts'
 import type { CampaignContext } from '../campaign/campaign.ts'
 import type { LeadershipOf } from '../leadership/advisory-leadership.ts'
+import { lazyWorkIn } from './lazy-results.ts'
 import { isRoutineReturn, WorkReturned } from './endless.ts'
 import type { HealthWatch } from '../health/health.ts'
 import type { HeldLeadershipBase } from '../leadership/leadership-base.ts'
@@ -198,6 +199,8 @@ const TASK_SHAPES = [['unref'], ['stop'], ['cancel'], ['then'], ['unsubscribe'],
 
 /** Work that returns a task has left it running, so the task would end up running on every replica that has led. */
 function adviseOnResult(value: unknown, settings: ElectionSettings): void {
+  const lazy = lazyWorkIn(value)
+  if (lazy !== undefined) return settings.advise(`the work returned ${lazy}`)
   const isTask = (each: unknown): boolean =>
     TASK_SHAPES.some((methods) =>
       methods.every((method) => typeof Reflect.get(Object(each), method) === 'function'),

@@ -3,7 +3,8 @@
  * be recorded as a success although nothing was sent, or while its command still runs beside the next tick.
  */
 import { ChildProcess } from 'node:child_process'
-import { types } from 'node:util'
+import { inspect, types } from 'node:util'
+import { lazyWorkIn } from '../../election/work/lazy-results.ts'
 import { MandateError } from '../../errors.ts'
 
 /** Returns the error for a result that is unfinished work. */
@@ -16,21 +17,23 @@ export function unfinishedWorkIn(result: unknown): MandateError | undefined {
   })
 }
 
-function problemOf(result: unknown): string | undefined {
-  if (typeof result !== 'object' || result === null) return undefined
-  if (types.isGeneratorObject(result))
-    return 'a generator, which does nothing until it is read. Read it with `for await` inside the work'
-  if (isObservable(result))
-    return 'an Observable, which does nothing without a subscriber. Await `lastValueFrom(observable)` instead'
-  if (result instanceof ChildProcess && result.exitCode === null && result.signalCode === null)
-    return 'a child process that has not ended. Await it, for example with `promisify(execFile)`'
-  return undefined
+/**
+ * Returns a warning for a list such as `accounts.map(async …)`. Its work does happen, so the run is not failed, but it
+ * goes on without the election, and its errors are not recorded.
+ */
+export function adviceOnResult(result: unknown): string | undefined {
+  if (!Array.isArray(result) || !result.some(isPending)) return undefined
+  return 'the work returned a list of promises that have not settled, so the run is recorded as a success while they go on. Await them with `Promise.all()`'
 }
 
-/** Many clients have a `subscribe()` too, so this goes by the key with which libraries of Observables know each other. */
-function isObservable(value: object): boolean {
-  const { observable } = Symbol as { observable?: symbol }
-  return [observable, '@@observable'].some(
-    (key) => key !== undefined && typeof Reflect.get(value, key) === 'function',
-  )
+function problemOf(result: unknown): string | undefined {
+  if (result instanceof ChildProcess && result.exitCode === null && result.signalCode === null)
+    return 'a child process that has not ended. Await it, for example with `promisify(execFile)`'
+  return lazyWorkIn(result)
+}
+
+/** Calling `then()` would hide an unhandled rejection, and start an ORM's lazy query, which counts as pending. */
+function isPending(value: unknown): boolean {
+  if (!types.isPromise(value)) return typeof Reflect.get(Object(value), 'then') === 'function'
+  return inspect(value, { depth: 0, maxStringLength: 0, customInspect: false }).includes('<pending>')
 }
