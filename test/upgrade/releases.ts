@@ -25,6 +25,10 @@ const SINCE = {
   dismissals: '0.5.0',
   intervals: '0.6.0',
   retryRequests: '0.11.0',
+  stopReasons: '0.11.0',
+  endedSchedules: '0.11.0',
+  fullLists: '0.11.0',
+  spreadDismissals: '0.11.0',
 }
 
 export function has(version: string, feature: keyof typeof SINCE): boolean {

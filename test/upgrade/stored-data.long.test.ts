@@ -129,6 +129,45 @@ const failures: Story = async ({ expect, release, old }) => {
   }
 }
 
+/** The record and its history say why a run stopped, and that it will be repeated. */
+const stopReasons: Story = async (scene) => {
+  const { expect, old, tick } = scene
+  await old.call('handOver', 'resumable', tick)
+  const stopped = { outcome: 'interrupted', stopReason: 'closed' }
+  expect(await old.call('last', 'resumable')).toMatchObject({
+    ...stopped,
+    willRepeat: true,
+    history: [stopped],
+  })
+  const expectRecords = await recordsOf(scene, 'resumable')
+  return async (replica) => {
+    await expectRecords(replica)
+    expect(await replica.call('run', 'resumable', tick, { onInterrupted: 'repeat' })).toBe(2)
+  }
+}
+
+const endedSchedules: Story = async (scene) => {
+  const { expect, old } = scene
+  await old.call('cron', 'ended', '0 0 3 1 1 * 2020')
+  await expect.poll(() => old.call('last', 'ended'), SLOWLY).toMatchObject({ scheduleEnded: true })
+  return recordsOf(scene, 'ended')
+}
+
+const fullLists: Story = async ({ expect, deployment, old }) => {
+  await old.call('overflow', 'crowd', YEARLY)
+  return async () => {
+    const status = await deployment.mandate(checkout, 'status', 'crowd', '--check')
+    expect(status).toMatchObject({ code: 1, stdout: expect.stringContaining('has overflowed') })
+  }
+}
+
+const spreadDismissals: Story = async ({ expect, deployment, release, old }) => {
+  await old.call('retireSpread', 'retired')
+  const dismiss = () => deployment.mandate(release, 'spread', 'dismiss', 'retired')
+  await expect.poll(dismiss, SLOWLY).toMatchObject({ code: 0 })
+  return async (replica) => expect(await replica.call('isDismissed', 'retired')).toBe(true)
+}
+
 /** Fills Raft's log until each peer has replaced it with a snapshot, which then holds all earlier stories. */
 async function compact({ deployment, old }: Scene): Promise<void> {
   const sizes = new Map(peerIds.map((peer) => [peer, 0]))
@@ -171,10 +210,14 @@ const STORIES = [
   ['dismissals', dismissals],
   ['intervals', intervals],
   ['intervals', failures],
+  ['stopReasons', stopReasons],
+  ['endedSchedules', endedSchedules],
+  ['fullLists', fullLists],
+  ['spreadDismissals', spreadDismissals],
 ] as const
 
 /** In these the CLI leads an election. With bully only peers can lead, and the replicas are all three of them. */
-const LED_BY_THE_CLI = [commands, dismissals]
+const LED_BY_THE_CLI = [commands, dismissals, spreadDismissals]
 
 describe.each(testedVersions)('the checkout opens what %s has stored', (version) => {
   let release: Build
