@@ -35,17 +35,14 @@ function brief(row, column) {
   return gap === 'lease' ? `up to ${row.lease}` : gap.replace(/^(.+) lease$/, 'up to $1')
 }
 
-const slowestShutdown = (row) => /\((.+), \d+\)$/.exec(row?.SIGTERM)?.[1]
-
-/** client-go's wait is spread over its polling period, so the median of a few trials is chance. */
+/** client-go's wait is spread over its polling period, so the README states that period instead of a few trials. */
 function besideClientGo(page) {
-  const rows = ['Mandate', 'client-go'].map((name) => rowIn(page, 'handover', ['Kubernetes', name]))
-  const [ours, theirs] = rows.map(slowestShutdown)
-  if (ours === undefined || theirs === undefined) return []
+  const ours = rowIn(page, 'handover', ['Kubernetes', 'Mandate'])
+  if (ours === undefined) return []
   return [
     wrap(
-      `On Kubernetes, a shutdown cost up to ${ours} with Mandate. With ${rows[1].candidates}, which polls every 2 to ` +
-        `4.4 s, it cost anything up to ${theirs}. After a crash, both wait for the lease.`,
+      `On Kubernetes, Mandate's standbys watch the Lease, so a shutdown costs ${brief(ours, 'SIGTERM')}. Those of ` +
+        'client-go poll it, and wait up to 4.4 s. After a crash, both wait for the lease.',
     ),
   ]
 }

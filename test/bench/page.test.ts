@@ -100,10 +100,9 @@ describe('a published benchmark', () => {
       )
     })
 
-    it('is compared with client-go by the slowest trials, if that was measured', () => {
-      const theirs = onKubernetes('client-go 0.20', '**2.2 s** (3.9 s, 11)')
-      expect(summary(ours, theirs)).toMatch(/40 ms with Mandate.* client-go 0\.20.*\s3\.9\ss/s)
-      expect(summary(ours)).not.toContain('client-go')
+    it('gives the median shutdown on Kubernetes, if that was measured', () => {
+      expect(summary(ours)).toContain('a shutdown costs 21 ms')
+      expect(summary({ ...ours, store: 'etcd' })).not.toContain('Kubernetes')
     })
   })
 
