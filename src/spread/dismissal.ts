@@ -9,7 +9,7 @@ import { isTransient } from '../waiting/back-off.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 
 export const DISMISSED = 'dismissed'
-/** A memo cannot be deleted. */
+/** A planner has run, and no dismissal applies. A memo cannot be deleted. */
 const RESTARTED = 'restarted'
 const RETRY_MS = 5000
 
@@ -21,17 +21,21 @@ export async function isDismissed(
   return (await memo?.read(spreadElectionName(spread, 'plan'), { signal })) === DISMISSED
 }
 
-/** Each planner does this, because an old dismissal would hide the next outage. Never rejects. */
+/**
+ * Each planner does this, because an old dismissal would hide the next outage. The first planner writes the memo too.
+ * Stores forget the elections of a spread that has stopped, so only the memo tells its name from a typo. Never rejects.
+ */
 export async function withdrawDismissal(
   backend: Backend,
   spread: string,
   { token, signal }: Leadership,
 ): Promise<void> {
-  const change = { from: DISMISSED, to: RESTARTED, token }
+  const plan = spreadElectionName(spread, 'plan')
   while (!signal.aborted) {
     try {
-      if (!(await isDismissed(backend, spread, signal))) return
-      await backend.memo?.write(spreadElectionName(spread, 'plan'), change, { signal })
+      const from = await backend.memo?.read(plan, { signal })
+      if (from !== DISMISSED && from !== null) return
+      await backend.memo?.write(plan, { from, to: RESTARTED, token }, { signal })
     } catch (error) {
       // A replica needs no permission for memos.
       if (!isTransient(error)) return

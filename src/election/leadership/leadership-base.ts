@@ -175,6 +175,7 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   /** Waits for the work once it has been told to stop, and knows how urgent that is. */
   get workStop(): WorkStop {
     return (this.#stop ??= new WorkStop(this.#win.settings, {
+      token: this.tokenText,
       isLeased: () => this.leasedMs > 0,
       publish: (added) => this.#addToMetadata(added),
     }))

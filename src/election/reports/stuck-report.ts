@@ -43,6 +43,7 @@ export function stuckWorkOf({
   return /^\d{1,15}$/.test(since) ? { since: Number(since), canForce: remedy === 'force', key } : undefined
 }
 
-export function forceCommand(election: string): string {
-  return withFlags(mandateCommand('resign', [election]), ['--force'])
+/** It names the stuck leadership, because a colleague who runs it after the repair must not depose the successor. */
+export function forceCommand(election: string, token: string): string {
+  return withFlags(mandateCommand('resign', [election]), ['--force', '--if-token', token])
 }

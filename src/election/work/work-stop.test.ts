@@ -14,6 +14,7 @@ function scene({ operatorRequests = true } = {}) {
   const { clock } = cluster
   const reports: BackgroundFailure[] = []
   const holder = {
+    token: '7',
     isLeased: vi.fn(() => true),
     publish: vi.fn(async (_: Metadata) => true),
   }
@@ -141,7 +142,9 @@ describe('stuck work', () => {
     stop.hurry('planned')
     await cluster.advance(10 * LEASE_MS)
     expect(messages()).toEqual([
-      expect.stringContaining(`${STUCK}To hand over anyway, run \`mandate resign billing --force\``),
+      expect.stringContaining(
+        `${STUCK}To hand over anyway, run \`mandate resign billing --force --if-token 7\``,
+      ),
     ])
     work.resolve()
     await cluster.run(work.ended)

@@ -24,6 +24,8 @@ export interface WaitOptions {
 
 /** The leadership whose work is waited for. */
 export interface Holder {
+  /** As decimal text. */
+  readonly token: string
   /** Whether it still keeps its successor out. */
   isLeased(): boolean
   /** Adds keys to its metadata, in place of any that it added before. Resolves with false to be called again. */
@@ -141,7 +143,9 @@ export class WorkStop {
     const canForce = backend.capabilities.operatorRequests === true
     const question =
       work?.holdsUpClose === true ? 'close() is waiting for it: does the work await close()? ' : ''
-    const remedy = canForce ? `run \`${forceCommand(name)}\`` : `restart the replica '${candidateId}'`
+    const remedy = canForce
+      ? `run \`${forceCommand(name, this.#holder.token)}\``
+      : `restart the replica '${candidateId}'`
     const message =
       `it has not stopped within ${formatDuration(leaseMs)}, and no successor starts until it has. ` +
       `${question}To hand over anyway, ${remedy}`
