@@ -27,3 +27,10 @@ test.each([
   const input = { flags: { backend }, env: {}, cwd: '/my app' }
   expect(namedStore({ type: 'memory' }, input).flags).toEqual(['--backend', absolute])
 })
+
+test("a command runs in the folder to which the paths in its configuration file's URL are relative", () => {
+  const input = { flags: { config: '/etc/mandate.yml' }, env: {}, cwd: '/srv' }
+  const folderFor = (file: string) =>
+    namedStore({ type: 'postgres', url: `postgres://db/shop?sslrootcert=${file}` }, input).folder
+  expect(['ca.pem', '/etc/ca.pem', 'system'].map(folderFor)).toEqual(['/srv', undefined, undefined])
+})

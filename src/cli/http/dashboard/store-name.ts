@@ -12,6 +12,8 @@ export interface NamedStore {
   readonly name: string
   /** The flags that make a command act on this store. */
   readonly flags: readonly string[]
+  /** The folder in which a command has to run, because the URL is not in its flags and has a relative path. */
+  readonly folder?: string
 }
 
 /** Only these settings are shown, because others, such as the options of a module, may hold secrets. */
@@ -33,7 +35,9 @@ export function namedStore(description: BackendDescription, input: ConfigInput):
   const flags = storeFlags(input).map((word, at, all) =>
     all[at - 1] === '--config' ? resolve(input.cwd, word) : withAbsolutePaths(word, input.cwd),
   )
-  return { name: [start, ...places].join(', '), flags }
+  const url = 'url' in description && !flags.includes('--backend') ? description.url : ''
+  const needsFolder = withAbsolutePaths(url, input.cwd) !== url
+  return { name: [start, ...places].join(', '), flags, ...(needsFolder && { folder: input.cwd }) }
 }
 
 /** The file's own name is already encoded. */
