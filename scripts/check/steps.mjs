@@ -86,6 +86,9 @@ const vitest = (...args) => node('node_modules/vitest/vitest.mjs', 'run', ...arg
 /** Each run plays other seeds, and prints the command that repeats a violation. */
 const firstSeed = String(Math.floor(Math.random() * 1e9))
 
+/** The programs that test/cli/run-signals.long.test.ts starts under `mandate run`. */
+const WRAPPERS = ['gunicorn', 'make', 'python3', 'sudo', 'time']
+
 const FOR_UPGRADES = { servers: ['postgres', 'redis'], packages: ['postgresql'], needsHistory: true }
 
 /** What every push has to pass. @type {readonly Step[]} */
@@ -98,7 +101,7 @@ export const pushSteps = [
   {
     name: 'processes',
     tests: longTests((path) => !isSimulated(path) && !isUpgrade(path) && serverOf(path) === undefined),
-    packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'nginx', 'openssl', 'prometheus'],
+    packages: ['busybox', 'chromium', 'iproute2', 'iptables', 'nginx', 'openssl', 'prometheus', ...WRAPPERS],
   },
   ...Object.entries(STORES).map(([name, { servers, packages = [] }]) => ({
     name,
@@ -110,7 +113,7 @@ export const pushSteps = [
   {
     name: 'root',
     tests: testsThatNeed('root'),
-    packages: ['busybox', 'iproute2', 'iptables', 'openssl'],
+    packages: ['busybox', 'iproute2', 'iptables', 'openssl', ...WRAPPERS],
     needsRoot: true,
   },
   {

@@ -38,7 +38,6 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
   test.for([
     ['SIGTERM', 143],
     ['SIGINT', 130],
-    ['SIGHUP', 129],
     ['SIGQUIT', 131],
   ] as const)('%s ends a run that waits, with %i', async ([signal, code], { stage }) => {
     const mandate = stage.start(waiting(stage.scripted({ win: false })))

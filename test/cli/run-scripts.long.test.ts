@@ -71,8 +71,8 @@ describe('a planned stop', { concurrent: true }, () => {
       () => new Set(run.told('ignored').map(({ pid }) => pid)).size === 2,
       'the signal for the child',
     )
-    run.kill('SIGHUP')
-    await until(() => run.told('SIGHUP').length === 2, 'a later signal')
+    run.kill('SIGWINCH')
+    await until(() => run.told('SIGWINCH').length === 2, 'a later signal')
     expect(run.told('ignored')).toHaveLength(2)
   })
 
@@ -86,13 +86,41 @@ describe('a planned stop', { concurrent: true }, () => {
     expect(await run.ended).toBe(3)
   })
 
-  test('does not wait a lease for the background job of a trap that exits', async ({ stage }) => {
-    const run = start(stage, ['--lease', '10m'], 'sh', '-c', `trap exit TERM; ${BATCH} & wait`)
+  test('reaches a script that a wrapper leaves behind after the first lease', async ({ stage }) => {
+    const script = `trap 'exit 3' TERM; echo begun; sleep 600`
+    const wrapper = `child_process.spawn('sh', ['-c', process.argv[1]], { stdio: 'inherit' })
+      process.on('SIGTERM', () => setInterval(() => fs.existsSync('done') && process.exit(), 50))`
+    const run = start(stage, ['--lease', '6s'], process.execPath, '-e', wrapper, script)
     await says(run, 'begun')
     run.kill('SIGTERM')
+    await says(run, 'still waiting for the command')
+    finish(stage)
     await run.ended
     expect(run.events('guard')).toEqual([])
   })
+
+  test.for([
+    ['names', 'that does not signal its child', [process.execPath, job, 'stubborn', 'parent'], 2],
+    ['does not name', 'without children', [process.execPath, job, 'stubborn'], 1],
+    [
+      'does not name',
+      'whose group has had the signal',
+      ['sh', '-c', `trap : TERM; "$@"`, 'sh', process.execPath, job, 'stubborn'],
+      1,
+    ],
+  ] as const)(
+    '%s --signal-group-after for a stuck command %s',
+    async ([verb, , command, processes], { stage }) => {
+      const run = start(stage, ['--lease', '6s'], ...command)
+      await run.commandPid(processes)
+      run.kill('SIGTERM')
+      const report = () => run.events('waiting').find(({ reason }) => reason === 'stuck')
+      await until(() => report() !== undefined, 'the report')
+      expect(/its children: .*\(pid.*--signal-group-after/.test(String(report()?.['msg']))).toBe(
+        verb === 'names',
+      )
+    },
+  )
 })
 
 describe('the children of a command that has succeeded', { concurrent: true }, () => {

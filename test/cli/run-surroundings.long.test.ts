@@ -108,7 +108,7 @@ describe.runIf(mayUnshare)('as the first process (needs root)', { concurrent: tr
       'the command',
       () => second.stderr,
     )
-    for (const signal of ['SIGUSR1', 'SIGHUP', 'SIGTERM'] as const) {
+    for (const signal of ['SIGUSR1', 'SIGHUP', 'SIGTSTP', 'SIGTERM'] as const) {
       process.kill(childrenOf(second.pid)[0] ?? -1, signal)
       await until(() => signal === 'SIGTERM' || second.told(signal).length === 1, signal)
     }

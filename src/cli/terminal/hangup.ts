@@ -1,3 +1,15 @@
+import { closeSync, constants, openSync } from 'node:fs'
+
+/** Whether this process has a controlling terminal that has not been closed. Its streams may still be redirected. */
+export function hasTerminal(): boolean {
+  try {
+    closeSync(openSync('/dev/tty', constants.O_RDONLY | constants.O_NONBLOCK))
+    return true
+  } catch {
+    return false
+  }
+}
+
 /**
  * Whether the process runs under `nohup`, and should therefore ignore SIGHUP. Node.js resets the ignored signal at
  * startup, so this relies on the variable `_`, which shells set to the program that they start.

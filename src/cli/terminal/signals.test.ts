@@ -14,13 +14,17 @@ const handled = [
   'SIGUSR2',
   'SIGWINCH',
   'SIGCONT',
+  'SIGTSTP',
+  'SIGTTIN',
+  'SIGTTOU',
 ] as const
 let before: Map<NodeJS.Signals, readonly (() => void)[]>
 let reported: string[]
 let hasCommand: boolean
 
 const listener: SignalListener = {
-  forward: (signal) => void reported.push(`forward ${signal}`),
+  forward: (signal, reach) => void reported.push(`${signal} to the ${reach}`),
+  notSuspended: () => void reported.push('not suspended'),
   stop: (signal) => void reported.push(`stop ${signal}`),
   killNow: () => void reported.push('hurry'),
   hasCommand: () => hasCommand,
@@ -67,19 +71,43 @@ test('TERM after INT stops at once, because a different signal is never an accid
   expect(reported).toEqual(['stop SIGINT', 'hurry'])
 })
 
-test('HUP, QUIT, USR1 and USR2 are forwarded to a running command', () => {
-  new SignalInbox().attach(listener)
-  for (const signal of ['SIGHUP', 'SIGQUIT', 'SIGUSR1', 'SIGUSR2'] as const) send(signal)
-  expect(reported).toEqual(['forward SIGHUP', 'forward SIGQUIT', 'forward SIGUSR1', 'forward SIGUSR2'])
+const NO_TERMINAL = { isOpen: () => false }
+
+test.for([
+  ['command', ['SIGHUP', 'SIGUSR1', 'SIGUSR2', 'SIGTSTP', 'SIGTTIN', 'SIGTTOU']],
+  ['group', ['SIGQUIT', 'SIGWINCH', 'SIGCONT']],
+] as const)('without a terminal, the %s gets %j', ([reach, signals]) => {
+  new SignalInbox(NO_TERMINAL).attach(listener)
+  for (const signal of signals) send(signal)
+  expect(reported).toEqual(signals.map((signal) => `${signal} to the ${reach}`))
 })
 
-test('without a running command, HUP and QUIT stop the wait, and USR1 and USR2 do nothing', () => {
-  hasCommand = false
-  new SignalInbox().attach(listener)
-  send('SIGUSR1')
-  send('SIGUSR2')
+test('HUP reaches the group only once the terminal has been closed', () => {
+  let isOpen = true
+  new SignalInbox({ isOpen: () => isOpen }).attach(listener)
   send('SIGHUP')
-  expect(reported).toEqual(['stop SIGHUP'])
+  isOpen = false
+  send('SIGHUP')
+  expect(reported).toEqual(['SIGHUP to the command', 'SIGHUP to the group'])
+})
+
+test('in a terminal, Ctrl+Z is answered even by a standby, and TTIN and TTOU are not caught', () => {
+  new SignalInbox({ isOpen: () => true }).attach(listener)
+  for (hasCommand of [true, false]) send('SIGTSTP')
+  expect(reported).toEqual(['not suspended', 'SIGTSTP to the command', 'not suspended'])
+  expect([send('SIGTTIN'), send('SIGTTOU')]).toEqual([false, false])
+})
+
+test.for([
+  ['with a terminal', true, 'SIGHUP'],
+  ['without a terminal', false, 'SIGQUIT'],
+] as const)('of HUP, QUIT and the others, a standby %s (%s) stops at %s', async ([, isOpen, stopsAt]) => {
+  hasCommand = false
+  const inbox = new SignalInbox({ isOpen: () => isOpen })
+  for (const signal of ['SIGUSR1', 'SIGUSR2', 'SIGHUP', 'SIGQUIT'] as const) send(signal)
+  expect(await inbox.stoppedEarly).toBe(stopsAt)
+  inbox.attach(listener)
+  expect(reported).toEqual([`stop ${stopsAt}`])
 })
 
 test('a second signal without a running command skips the graceful shutdown', async () => {

@@ -3,12 +3,16 @@
  * during startup.
  */
 import { REPEATED_WITHIN_MS } from '../../election/first-signal.ts'
-import { withoutIgnored } from './hangup.ts'
+import { hasTerminal, withoutIgnored } from './hangup.ts'
+
+export type SignalReach = 'command' | 'group'
 
 export interface SignalListener {
-  /** Passes the signal to the command. */
-  forward(signal: NodeJS.Signals): void
-  /** Called once, on TERM or INT, or on HUP or QUIT while no command is running. */
+  /** Passes the signal to the command, or to its whole process group. */
+  forward(signal: NodeJS.Signals, reach: SignalReach): void
+  /** Called on Ctrl+Z. */
+  notSuspended(): void
+  /** Called once, on TERM or INT, or on a signal that ends the wait while no command is running. */
   stop(signal: NodeJS.Signals): void
   /** Called on a second TERM or INT while a command is running. */
   killNow(): void
@@ -16,12 +20,18 @@ export interface SignalListener {
   hasCommand(): boolean
 }
 
-const stopping = ['SIGTERM', 'SIGINT'] as const
-/** These signals stop `run` only while it is waiting. A running command may need them, for example to reload. */
-const endsWaiting = ['SIGHUP', 'SIGQUIT'] as const
-const passedOn = ['SIGUSR1', 'SIGUSR2', 'SIGWINCH', 'SIGCONT'] as const
+const STOPPING: readonly NodeJS.Signals[] = ['SIGTERM', 'SIGINT']
+/** A program uses these to reload or to finish its jobs, whereas they would kill or suspend its children. */
+const FOR_COMMAND: readonly NodeJS.Signals[] = ['SIGHUP', 'SIGUSR1', 'SIGUSR2', 'SIGTSTP']
+/** A terminal sends these to a whole process group. */
+const FOR_GROUP: readonly NodeJS.Signals[] = ['SIGQUIT', 'SIGWINCH', 'SIGCONT']
+/** Under `stty tostop`, a terminal answers each write from the background with TTOU, so a handler would loop there. */
+const WITHOUT_TERMINAL: readonly NodeJS.Signals[] = ['SIGTTIN', 'SIGTTOU']
 
 export class SignalInbox {
+  readonly #hasTerminal: () => boolean
+  /** A closed terminal is gone by the time that its HUP arrives. */
+  readonly #hadTerminal: boolean
   #listener: SignalListener | undefined
   readonly #early: NodeJS.Signals[] = []
   readonly #killNow = new AbortController()
@@ -32,10 +42,12 @@ export class SignalInbox {
   #stopEarly: (signal: NodeJS.Signals) => void = () => undefined
   #stoppedBy: { readonly signal: NodeJS.Signals; readonly atMs: number } | undefined
 
-  constructor() {
+  constructor(terminal = { isOpen: hasTerminal }) {
+    this.#hasTerminal = terminal.isOpen
+    this.#hadTerminal = terminal.isOpen()
     this.stoppedEarly = new Promise((resolve) => (this.#stopEarly = resolve))
-    for (const signal of withoutIgnored([...stopping, ...endsWaiting, ...passedOn]))
-      process.on(signal, () => this.#receive(signal))
+    const caught = [...STOPPING, ...FOR_COMMAND, ...FOR_GROUP, ...(this.#hadTerminal ? [] : WITHOUT_TERMINAL)]
+    for (const signal of withoutIgnored(caught)) process.on(signal, () => this.#receive(signal))
     // A write to a closed stderr must fail with an error instead of killing the supervisor.
     process.on('SIGPIPE', () => undefined)
   }
@@ -46,7 +58,7 @@ export class SignalInbox {
 
   /** Restores the default action of TERM and INT, and ends the process if one of them has already arrived. */
   stopCatching(): void {
-    for (const signal of stopping) process.removeAllListeners(signal)
+    for (const signal of STOPPING) process.removeAllListeners(signal)
     if (this.wasStopped) process.kill(process.pid, 'SIGTERM')
   }
 
@@ -59,13 +71,24 @@ export class SignalInbox {
   #receive(signal: NodeJS.Signals): void {
     if (this.#listener !== undefined) return this.#deliver(signal, this.#listener)
     this.#early.push(signal)
-    if (!(passedOn as readonly string[]).includes(signal)) this.#stopEarly(signal)
+    if (this.#endsWaiting(signal)) this.#stopEarly(signal)
+  }
+
+  /** Without a terminal, HUP means a reload, which deploy tools send to every host, whether it leads or not. */
+  #endsWaiting(signal: NodeJS.Signals): boolean {
+    return STOPPING.includes(signal) || signal === 'SIGQUIT' || (signal === 'SIGHUP' && this.#hadTerminal)
+  }
+
+  #reachOf(signal: NodeJS.Signals): SignalReach {
+    const isHangup = signal === 'SIGHUP' && this.#hadTerminal && !this.#hasTerminal()
+    return isHangup || FOR_GROUP.includes(signal) ? 'group' : 'command'
   }
 
   #deliver(signal: NodeJS.Signals, listener: SignalListener): void {
-    const stops = (stopping as readonly string[]).includes(signal)
-    if (!stops && listener.hasCommand()) return listener.forward(signal)
-    if (!stops && !(endsWaiting as readonly string[]).includes(signal)) return
+    if (signal === 'SIGTSTP' && this.#hadTerminal) listener.notSuspended()
+    const stops = STOPPING.includes(signal)
+    if (!stops && listener.hasCommand()) return listener.forward(signal, this.#reachOf(signal))
+    if (!this.#endsWaiting(signal)) return
     const atMs = performance.now()
     if (this.#stoppedBy === undefined) {
       this.#stoppedBy = { signal, atMs }

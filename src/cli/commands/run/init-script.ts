@@ -15,7 +15,7 @@ const afterKillTenths = 200
  */
 export const initScript = `child= early=
 pass() { if [ -n "$child" ]; then kill -s "$1" "$child"; else early=$1; fi; }
-for signal in HUP INT QUIT TERM USR1 USR2 WINCH CONT; do trap "pass $signal" $signal; done
+for signal in HUP INT QUIT TERM USR1 USR2 WINCH CONT TSTP TTIN TTOU; do trap "pass $signal" $signal; done
 exec 3<&0
 "$@" <&3 3<&- &
 child=$!

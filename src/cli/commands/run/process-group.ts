@@ -17,6 +17,11 @@ export function signalGroup(pgid: number, signal: NodeJS.Signals | 0): Delivery 
   return send(-pgid, signal)
 }
 
+/** Ignores processes that have ended since they were found. */
+export function signalEach(pids: readonly number[], signal: NodeJS.Signals): void {
+  for (const pid of pids) send(pid, signal)
+}
+
 function send(target: number, signal: NodeJS.Signals | 0): Delivery {
   try {
     process.kill(target, signal)

@@ -17,5 +17,5 @@ export function isLeftToUs(
   busyShells: ReadonlySet<number>,
 ): boolean {
   if (parent === undefined) return true
-  return isShell(parent.pid) && parent.isSleeping && !ignores(parent, signal) && !busyShells.has(parent.pid)
+  return isShell(parent) && parent.isSleeping && !ignores(parent, signal) && !busyShells.has(parent.pid)
 }

@@ -3,8 +3,9 @@ import { once } from 'node:events'
 import fs from 'node:fs'
 import { syncBuiltinESMExports } from 'node:module'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
-import { membersByPs, membersOf } from './process-group.ts'
+import { membersByPs, membersOf, signalGroup } from './process-group.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
+import { TreeSignals } from './tree-signals.ts'
 
 const mine = {
   MANDATE_ELECTION: 'e',
@@ -49,7 +50,7 @@ onLinux('kill() also kills a process that has left the group, but none of anothe
   const stray = await start(mine)
   const other = await start({ ...mine, MANDATE_TOKEN: '8' })
   const tree = new ProcessTree(command.pid, mine)
-  tree.signalGroup('SIGTERM')
+  signalGroup(command.pid, 'SIGTERM')
   expect(await command.ended).toBe('SIGTERM')
   expect(stray.runs()).toBe(true)
   expect(tree.isGone()).toBe(false)
@@ -80,7 +81,7 @@ onLinux('signalAll() reaches a process that has left the group', async () => {
   const command = await start(mine)
   const stray = await start(mine)
   const tree = new ProcessTree(command.pid, mine)
-  tree.signalAll('SIGTERM')
+  new TreeSignals(tree).signalAll('SIGTERM')
   expect(await command.ended).toBe('SIGTERM')
   expect(await stray.ended).toBe('SIGTERM')
   await tree.gone()
@@ -101,7 +102,8 @@ onLinux(
     const tree = new ProcessTree((await start(mine)).pid, mine)
     const ofNode = await start(mine, 'timeout', ['600', 'sleep', '600'])
     const [timeout, job] = await startScript()
-    tree.signalGroup('SIGTERM')
+    const signals = new TreeSignals(tree)
+    signals.signalGroup('SIGTERM')
     await startScript()
     const kill = vi.spyOn(process, 'kill')
     onTestFinished(async () => {
@@ -110,9 +112,9 @@ onLinux(
       await tree.gone()
     })
     const signalled = () => kill.mock.calls.filter(([, signal]) => signal === 'SIGTERM').map(([pid]) => pid)
-    tree.signalTimeouts('SIGTERM')
+    signals.signalTimeouts('SIGTERM')
     expect(signalled()).toEqual([timeout])
-    tree.signalLeftovers('SIGTERM')
+    signals.signalLeftovers('SIGTERM')
     expect(signalled()).toContain(ofNode.pid)
     expect(signalled()).not.toContain(job)
   },

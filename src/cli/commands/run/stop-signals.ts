@@ -1,13 +1,15 @@
 /**
  * Decides which of the command's processes get the signal of a stop, and when. `CommandRun` decides when they are killed.
  *
- * A planned stop signals only the command, because its children may be doing the batch that it wants to finish. A
- * wrapper that dies of the signal has passed nothing on, so its children take its place. A shell runs its trap only
- * after its foreground child has ended, which may be never, so the rest of the group gets the signal after a delay.
+ * A planned stop signals only the command, because its children may be doing the batch that it wants to finish, and a
+ * wrapper such as npm passes the signal on itself. Children get it from here only if nobody else will send it: at once
+ * if their parent dies of it, and after a delay if a shell holds it back or their parent has exited. A wrapper that
+ * swallows the signal looks just like a worker that is finishing its batch, so that takes `--signal-group-after`.
  */
+import { deferred, type Deferred } from '../../../waiting/deferred.ts'
 import { exitCodeOfSignal } from '../../terminal/exit-codes.ts'
 import type { WardenLink } from './warden-link.ts'
-import type { StopReach } from './warden-protocol.ts'
+import type { Leftover, StopReach } from './warden-protocol.ts'
 
 export interface StopSignalOptions {
   readonly warden: Pick<WardenLink, 'send'>
@@ -16,7 +18,7 @@ export interface StopSignalOptions {
   readonly killSignal: NodeJS.Signals
   /** The limit of a planned stop, in ms. @default no limit */
   readonly stopTimeout?: number | undefined
-  /** When the rest of the group gets the signal of a planned stop, in ms. @default a lease, or half of `stopTimeout` */
+  /** When the rest of the group gets the signal of a planned stop, in ms. @default only if the stop has stalled */
   readonly signalGroupAfter?: number | undefined
 }
 
@@ -28,7 +30,9 @@ export class StopSignals {
   #hasExited = false
   #isOverdue = false
   #groupTimer: NodeJS.Timeout | undefined
-  #orphansTimer: NodeJS.Timeout | undefined
+  #spared: readonly Leftover[] = []
+  /** Set while the warden is checking whether the stop has stalled. */
+  #check: Deferred<void> | undefined
   /** Set while the signal for the processes outside the group is pending. */
   #lateTimer: NodeJS.Timeout | undefined
 
@@ -44,19 +48,32 @@ export class StopSignals {
     return signalGroupAfter ?? Math.min(leaseMs, stopTimeout / 2)
   }
 
-  /** Whether the group was signalled because `groupAfterMs` has passed. */
+  /** Whether `groupAfterMs` has passed before the group had the signal. */
   get isOverdue(): boolean {
     return this.#isOverdue
   }
 
-  /** Signals the command, or its children if it has exited, and the rest of the group later. */
+  /** The children that have not had the signal from here, as the warden has last reported. */
+  get spared(): readonly Leftover[] {
+    return this.#spared
+  }
+
+  /** Resolves when `spared` is up to date. */
+  async checked(): Promise<void> {
+    await this.#check?.promise
+  }
+
+  /** Signals the command, or its children if it has exited. The rest of the group may follow later. */
   toCommand(signal: NodeJS.Signals): void {
     if (this.groupAfterMs === 0) return this.toGroup(signal)
     this.#heldBack = signal
     this.#send(signal, this.#hasExited ? 'orphans' : 'command')
-    this.#groupTimer = setTimeout(() => {
+    // A stop can also stall later, as when a wrapper exits and leaves a script behind.
+    this.#groupTimer = setInterval(() => {
       this.#isOverdue = true
-      this.widen()
+      if (this.#options.signalGroupAfter !== undefined) return this.widen()
+      this.#check ??= deferred()
+      this.#send(signal, 'group-if-stalled')
     }, this.groupAfterMs)
     if (this.#hasExited) this.#signalOthersLate()
   }
@@ -69,10 +86,23 @@ export class StopSignals {
   /** Sends a signal that was held back to the rest of the group now. */
   widen(): void {
     if (this.#heldBack === undefined) return
-    this.end()
     this.#send(this.#heldBack, 'group')
+    this.groupSignalled()
+  }
+
+  /** Call this when the warden reports that the group has had the signal. */
+  groupSignalled(): void {
+    if (this.#heldBack === undefined) return
     this.#heldBack = undefined
+    clearInterval(this.#groupTimer)
+    this.sparedChanged([])
     this.#signalOthersLate()
+  }
+
+  sparedChanged(processes: readonly Leftover[]): void {
+    this.#spared = this.#heldBack === undefined ? [] : processes
+    this.#check?.resolve()
+    this.#check = undefined
   }
 
   /** Call this when the command has exited and left processes behind. `isStopping`: it had been signalled. */
@@ -82,9 +112,9 @@ export class StopSignals {
     this.#signalOthersLate()
     const signal = this.#heldBack
     if (signal === undefined) return
-    // A command that has handled the signal may have passed it on, so its children first get some time to end.
-    const delayMs = exitCode === exitCodeOfSignal(signal) ? 0 : this.#options.graceMs
-    this.#orphansTimer = setTimeout(() => this.#send(signal, 'orphans'), delayMs)
+    // A command that has handled the signal may have passed it on, as Yarn does, but a shell in between has not.
+    const isDue = exitCode === exitCodeOfSignal(signal) || this.#isOverdue
+    this.#send(signal, isDue ? 'orphans' : 'orphans-of-shells')
   }
 
   /** Processes that are still waiting for their signal must get it before the new end. */
@@ -93,7 +123,8 @@ export class StopSignals {
   }
 
   end(): void {
-    for (const timer of [this.#groupTimer, this.#orphansTimer, this.#lateTimer]) clearTimeout(timer)
+    clearInterval(this.#groupTimer)
+    clearTimeout(this.#lateTimer)
   }
 
   /**
