@@ -29,6 +29,14 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     expect([plain.stdout, shell.stdout]).toEqual(['$((40 + 2))\n', '42\n'])
   })
 
+  test.for([
+    ['set -o pipefail; (exit 3) | cat', 3],
+    ['set -euo pipefail; true | cat', 0],
+    ['yes | head -1', 0],
+  ] as const)('with --shell, `%s` exits with %i', async ([line, code], { stage }) => {
+    expect(await stage.finish(run('--shell', '--', line))).toMatchObject({ code })
+  })
+
   test('the command has no part in the process group of run', async ({ stage }) => {
     const result = await stage.finish(run('--', 'sh', '-c', 'echo $$ $(ps -o pgid= -p $$)'))
     const [pid, pgid] = result.stdout.trim().split(/\s+/)
