@@ -1,4 +1,6 @@
 /** Rules of `run` that do not depend on the mode. Each is tested in both modes. */
+import { execFile } from 'node:child_process'
+import { promisify } from 'node:util'
 import { describe, expect } from 'vitest'
 import { isRunning, job, parentOf, until } from './processes.ts'
 import { test } from './staged.ts'
@@ -35,6 +37,19 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     ['yes | head -1', 0],
   ] as const)('with --shell, `%s` exits with %i', async ([line, code], { stage }) => {
     expect(await stage.finish(run('--shell', '--', line))).toMatchObject({ code })
+  })
+
+  test.runIf(process.platform === 'linux').for([
+    ['', ''],
+    ['3<<<text 4>&1 9< <(echo pipe)', 'cat <&3; echo copy >&4; cat <&9'],
+    ['5>>file 16<file 17<file 40<file', 'echo text >&5; cat <&16; cat <&17; cat <&40'],
+  ] as const)('the command gets the descriptors `%s`, and none of Node.js', async ([redirections, script], { stage }) => {
+    const command = ['bash', '-c', `ls /proc/self/fd\n${script}`]
+    const through = ['bash', '-c', `: >file; "$@" ${redirections}`, 'bash']
+    const [file = '', ...args] = [...through, ...command]
+    const alone = await promisify(execFile)(file, args, { cwd: stage.folder })
+    const mandate = stage.start(run('--', ...command), {}, through)
+    expect([await mandate.ended, mandate.stdout]).toEqual([0, alone.stdout])
   })
 
   test('the command has no part in the process group of run', async ({ stage }) => {

@@ -7,6 +7,7 @@ import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { MandateError } from '../../../errors.ts'
 import type { FromWarden, ToWarden } from './warden-protocol.ts'
+import { inheriting } from './descriptors.ts'
 import { killUnreported, ProcessTree, unmarked } from './process-tree.ts'
 import { Watchdog } from './watchdog.ts'
 import { isProcessLimit } from '../../../errors/system-errors.ts'
@@ -43,14 +44,15 @@ export class WardenLink {
   #lost: string | undefined
   #unansweredSinceMs: number | undefined
 
-  constructor(env: NodeJS.ProcessEnv) {
+  /** `descriptors`: those above stderr that the warden passes on to its commands. */
+  constructor(env: NodeJS.ProcessEnv, descriptors: readonly number[] = []) {
     const script = fileURLToPath(new URL('./warden.js', import.meta.url))
     // NODE_OPTIONS is meant for the command. The warden keeps only Yarn's Plug'n'Play loaders, to find its own modules.
     const loaders = env['NODE_OPTIONS']?.match(YARN_LOADER) ?? []
     const wardenEnv = { ...unmarked(env), NODE_OPTIONS: loaders.join(' ') }
-    this.#process = fork(script, [String(process.pid)], {
+    this.#process = fork(script, [process.pid, ...descriptors].map(String), {
       execArgv: ['--max-semi-space-size=1', ...(loaders.length > 0 ? [] : ['--max-old-space-size=64'])],
-      stdio: ['inherit', 'inherit', 'inherit', 'ipc'],
+      stdio: [...inheriting(descriptors), 'ipc'],
       // The warden gets its own session, so that Ctrl-C reaches only the supervisor, which forwards it.
       detached: true,
       env: wardenEnv,
