@@ -201,6 +201,28 @@ describe('under --once-per', { concurrent: true }, () => {
     expect(await outcomeOf(stage)).toBe('interrupted')
   })
 
+  test('`resign` stops the command during a drain', async ({ stage }) => {
+    const run = start(stage, ['--once-per', '10m'], ...obliging)
+    await says(run, 'begun')
+    drain(stage)
+    await says(run, 'may finish first')
+    stage.start(['resign', 'job'], envOf(stage))
+    expect(await run.ended).toBe(79)
+  })
+
+  test('`undrain` brings back the restarts of a command that fails', async ({ stage }) => {
+    const failsOnce = `[ -e done ] && exit; ${BATCH}; exit 3`
+    const run = start(stage, ['--once-per', '10m', '--restart', 'on-failure'], 'sh', '-c', failsOnce)
+    await says(run, 'begun')
+    drain(stage)
+    await says(run, 'may finish first')
+    await stage.finish(['undrain'], envOf(stage))
+    await says(run, 'called off')
+    finish(stage)
+    expect(await run.ended).toBe(0)
+    expect(run.events('started')).toHaveLength(2)
+  })
+
   test('a command that was stopped stays interrupted, although it exits with 0', async ({ stage }) => {
     const run = start(stage, ['--once-per', '10m'], ...obliging)
     await says(run, 'begun')

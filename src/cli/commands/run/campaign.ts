@@ -1,0 +1,259 @@
+/**
+ * One campaign of `run`, from entering the election to the resignation. While it leads, it runs the command once, or
+ * again according to `--restart`. The supervisor makes a new one each time, so no request or timer reaches the next.
+ */
+import type { LossReason } from '../../../contract/backend.ts'
+import type { FailureReporter } from '../../../election/reports/failure-reporter.ts'
+import { formatDuration } from '../../../input/duration.ts'
+import { machineDrain } from '../../../system/drain-folder.ts'
+import { linkSignals } from '../../../waiting/abort.ts'
+import { exitCode } from '../../terminal/exit-codes.ts'
+import { pauseUnless, tryOnce, untilElected } from './candidacy.ts'
+import { withLeadership } from './command-environment.ts'
+import { CommandRun, type CommandEnd, type HeldLeadership } from './command-run.ts'
+import { Handover } from './handover.ts'
+import { whyNotElected } from './leader-watch.ts'
+import { startsAgain, type RestartPause, type ShortLeaderships } from './restart.ts'
+import type { Ending } from './run-log.ts'
+import type { RunDeps, RunPlan } from './run-plan.ts'
+import type { WardenLink } from './warden-link.ts'
+
+/** The time limit for a release. If the release does not finish, the successor waits for the lease. */
+export const RESIGN_MAX_MS = 5000
+
+/** What lasts from one campaign to the next. */
+export interface CampaignDeps extends Omit<RunDeps, 'warden' | 'startWarden'> {
+  /** Aborts when `run` is asked to stop. */
+  readonly stop: AbortSignal
+  readonly failures: FailureReporter
+  readonly restartPause: RestartPause
+  readonly short: ShortLeaderships
+  /** Returns the warden, or a new one if it has died. */
+  warden(): WardenLink
+  commandStarts(): void
+  commandEnded(end: CommandEnd, ranMs: number): void
+  /** Resolves with undefined if the promise rejects, the limit passes, or the user sends a second stop signal. */
+  readonly within: <T>(limitMs: number, promise: Promise<T>) => Promise<T | undefined>
+}
+
+export class Campaign {
+  readonly #plan: RunPlan
+  readonly #deps: CampaignDeps
+  readonly #handover: Handover
+  #commandRun: CommandRun | undefined
+  #leads = false
+  #resignMs = 0
+  /** The warden that knows how to release this leadership. */
+  #informed: WardenLink | undefined
+
+  constructor(plan: RunPlan, deps: CampaignDeps) {
+    this.#plan = plan
+    this.#deps = deps
+    this.#handover = new Handover(plan, deps.log, ({ reason, why }) => this.#commandRun?.handOver(reason, why))
+  }
+
+  get commandRun(): CommandRun | undefined {
+    return this.#commandRun
+  }
+
+  /** This stays true between two runs of the command. */
+  get leads(): boolean {
+    return this.#leads
+  }
+
+  /** Whether an operator has ended the leadership. */
+  get wasHandedOver(): boolean {
+    return this.#handover.cause !== undefined
+  }
+
+  /** How long the resignation took. */
+  get resignMs(): number {
+    return this.#resignMs
+  }
+
+  /** Resolves with how the leadership has ended, or with the exit code of `run` if it gives up without a command. */
+  async run(waitedMs: number): Promise<CommandEnd | Ending> {
+    const { log, once, stop, peerFailed } = this.#deps
+    const { election, id } = this.#plan
+    log.event({ event: 'campaigning', msg: `campaigning in '${election}' as ${id}` })
+    try {
+      const leadership = await this.#untilElected(waitedMs)
+      if (leadership === 'stopped' && !stop.aborted) peerFailed.throwIfAborted()
+      const skipped = await once?.decide(leadership)
+      if (skipped !== undefined) return skipped
+      if (leadership === 'stopped') return { is: 'stopped' }
+      return await (leadership === 'not-elected' ? this.#notElected() : this.#leadAndResign(leadership))
+    } finally {
+      this.#handover.end()
+    }
+  }
+
+  async #untilElected(waitedMs: number): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
+    const { wait, election, id, backend: description } = this.#plan
+    const { delay, once, backend, peerFailed } = this.#deps
+    const { listeners } = this.#handover
+    const stop = linkSignals([this.#deps.stop, peerFailed, once?.givenUp])
+    const failed = (message: string): void => void (delay.reason = message)
+    delay.reason = undefined
+    try {
+      if (wait === 0)
+        return await tryOnce(this.#deps, { ...listeners, signal: stop.signal }, (leader) => failed(`'${leader}' leads`))
+      return await untilElected({
+        ...this.#deps,
+        election,
+        id,
+        failed,
+        stop: stop.signal,
+        waitMs: wait === undefined ? undefined : Math.max(0, wait - waitedMs),
+        // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
+        waitsForStore: description.type !== 'module' || backend.reconnects === true,
+        campaign: (signal) => this.#deps.election.campaign({ ...listeners, signal }),
+      })
+    } finally {
+      stop.unlink()
+    }
+  }
+
+  #whyNotCampaigning(): string | undefined {
+    if (machineDrain().isDrained) return 'this machine is drained until `mandate undrain`'
+    return this.#deps.health?.isHealthy === false ? 'the health check has not passed' : undefined
+  }
+
+  async #notElected(): Promise<Ending> {
+    const { backend, delay } = this.#deps
+    const { election, wait: waitMs = 0 } = this.#plan
+    const reason =
+      this.#whyNotCampaigning() ??
+      (waitMs === 0 ? delay.reason : undefined) ??
+      (await whyNotElected({ backend, election }, this.#deps.stop, delay.reason))
+    const limit = waitMs === 0 ? '' : ` within ${formatDuration(waitMs)}`
+    const why = `not elected${limit}${reason === undefined ? '' : `: ${reason}`}`
+    return { code: exitCode.notElected, whose: 'mandate', why }
+  }
+
+  async #leadAndResign(leadership: HeldLeadership): Promise<CommandEnd> {
+    const { log, health, once } = this.#deps
+    const { token, rank } = leadership
+    const mark =
+      rank === undefined ? `token ${token}` : `rank ${rank.epoch}.${rank.slot}, which is not a fencing token`
+    log.event({ event: 'elected', token, msg: `elected, ${mark}` })
+    this.#leads = true
+    const unwatch = health?.onceUnhealthy(() => {
+      if (this.#commandRun === undefined) leadership.end?.('unhealthy')
+      else this.#commandRun.unhealthy()
+    })
+    const electedAtMs = performance.now()
+    const end = await this.#lead(leadership)
+    const warning = this.#deps.short.ended(
+      end.is === 'lost' ? end.reason : undefined,
+      performance.now() - electedAtMs,
+      this.#plan.leaseMs,
+    )
+    if (warning !== undefined) log.warn('settings', warning)
+    unwatch?.()
+    this.#leads = false
+    if (end.is === 'warden-lost') {
+      const msg = `the warden ${end.reason}; its command was killed`
+      log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
+    }
+    await once?.end(end)
+    const resigningAtMs = performance.now()
+    await this.#resign(leadership, end)
+    this.#resignMs = performance.now() - resigningAtMs
+    return end
+  }
+
+  async #lead(leadership: HeldLeadership): Promise<CommandEnd> {
+    const { failures, restartPause, stop, log, once } = this.#deps
+    for (;;) {
+      const startedAtMs = performance.now()
+      failures.started()
+      const end = await this.#runCommand(leadership)
+      const ranMs = performance.now() - startedAtMs
+      this.#deps.commandEnded(end, ranMs)
+      const restarts =
+        end.is === 'ended' &&
+        end.byItself &&
+        !stop.aborted &&
+        !this.#handover.isDraining &&
+        startsAgain(this.#plan.restart, end.exitCode)
+      if (!restarts) {
+        failures.interrupted()
+        return end
+      }
+      if (end.exitCode === 0) failures.succeeded()
+      else failures.failed(end.why)
+      const pauseMs = restartPause.after(ranMs, end.exitCode)
+      // With `--once-per` there is no standby, because the other hosts have exited.
+      if (restartPause.keepsFailing && once === null) {
+        const next = `resigning so that another replica can try, and campaigning again in ${formatDuration(pauseMs)}`
+        log.warn('restart', `${end.why}, and keeps failing: ${next}`)
+        return { is: 'keeps-failing', pauseMs }
+      }
+      log.note(`starting the command again in ${formatDuration(pauseMs)}`)
+      const interrupted = linkSignals([stop, this.#handover.due, leadership.signal])
+      await pauseUnless(interrupted.signal, pauseMs)
+      interrupted.unlink()
+      if (stop.aborted) return { is: 'stopped' }
+      if (leadership.signal.aborted) return this.#lost(leadership, await leadership.lost)
+      if (this.#handover.isDraining) return end
+    }
+  }
+
+  #mustGiveUp(leadership: HeldLeadership): CommandEnd | undefined {
+    if (this.#deps.health?.isHealthy === false) return this.#lost(leadership, 'unhealthy')
+    const { cause } = this.#handover
+    return cause && this.#lost(leadership, cause.reason)
+  }
+
+  #lost({ token }: HeldLeadership, reason: LossReason): CommandEnd {
+    this.#deps.log.lost(token, reason, this.#handover.cause?.why)
+    return { is: 'lost', reason }
+  }
+
+  async #runCommand(leadership: HeldLeadership): Promise<CommandEnd> {
+    const { log } = this.#deps
+    const warden = this.#deps.warden()
+    await warden.ready()
+    if (this.#deps.stop.aborted) return { is: 'stopped' }
+    const lost = this.#mustGiveUp(leadership)
+    if (lost !== undefined) return lost
+    const command = withLeadership(this.#plan, leadership)
+    this.#commandRun = new CommandRun({ ...this.#plan, leadership, warden, command, log })
+    this.#deps.commandStarts()
+    const running = this.#commandRun.run()
+    if (this.#informed !== warden) void this.#planRelease(warden)
+    this.#informed = warden
+    const end = await running
+    this.#commandRun = undefined
+    return end
+  }
+
+  /** Tells the warden how to release the session if this process dies. */
+  async #planRelease(warden: WardenLink): Promise<void> {
+    const { backend } = this.#deps
+    const { id, leaseMs, backend: description } = this.#plan
+    if (description.type === 'memory' || backend.releaseSession === undefined) return
+    // Sharing with the same id and lease returns the session that won the election.
+    const share = await backend
+      .share({ candidateId: id, leaseMs }, { signal: this.#deps.stop })
+      .catch(() => undefined)
+    const ticket = share?.session.ticket?.()
+    if (ticket !== undefined) warden.send({ type: 'plan', plan: { backend: description, ticket, leaseMs } })
+    await share?.leave({})
+  }
+
+  async #resign(leadership: HeldLeadership, end: CommandEnd): Promise<void> {
+    // End the leadership with the actual reason, because the metrics count losses by reason.
+    if (end.is === 'lost' && !this.wasHandedOver)
+      leadership.end?.(end.reason === 'unhealthy' ? 'unhealthy' : 'expired')
+    const { within } = this.#deps
+    const to = this.#handover.cause?.to ?? null
+    const answer = to === null ? undefined : await within(RESIGN_MAX_MS, leadership.transfer(to))
+    await within(RESIGN_MAX_MS, leadership.resign())
+    if (end.is === 'lost' && !this.wasHandedOver) return
+    const transferred = answer === 'done' ? `handed over to '${to}'` : `resigned: '${to}' did not take over`
+    const msg = to === null ? 'resigned' : transferred
+    this.#deps.log.event({ event: 'resigned', token: leadership.token, msg })
+  }
+}
