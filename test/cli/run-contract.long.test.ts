@@ -43,14 +43,17 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
     ['', ''],
     ['3<<<text 4>&1 9< <(echo pipe)', 'cat <&3; echo copy >&4; cat <&9'],
     ['5>>file 16<file 17<file 40<file', 'echo text >&5; cat <&16; cat <&17; cat <&40'],
-  ] as const)('the command gets the descriptors `%s`, and none of Node.js', async ([redirections, script], { stage }) => {
-    const command = ['bash', '-c', `ls /proc/self/fd\n${script}`]
-    const through = ['bash', '-c', `: >file; "$@" ${redirections}`, 'bash']
-    const [file = '', ...args] = [...through, ...command]
-    const alone = await promisify(execFile)(file, args, { cwd: stage.folder })
-    const mandate = stage.start(run('--', ...command), {}, through)
-    expect([await mandate.ended, mandate.stdout]).toEqual([0, alone.stdout])
-  })
+  ] as const)(
+    'the command gets the descriptors `%s`, and none of Node.js',
+    async ([redirections, script], { stage }) => {
+      const command = ['bash', '-c', `ls /proc/self/fd\n${script}`]
+      const through = ['bash', '-c', `: >file; "$@" ${redirections}`, 'bash']
+      const [file = '', ...args] = [...through, ...command]
+      const alone = await promisify(execFile)(file, args, { cwd: stage.folder })
+      const mandate = stage.start(run('--', ...command), {}, through)
+      expect([await mandate.ended, mandate.stdout]).toEqual([0, alone.stdout])
+    },
+  )
 
   test('the command has no part in the process group of run', async ({ stage }) => {
     const result = await stage.finish(run('--', 'sh', '-c', 'echo $$ $(ps -o pgid= -p $$)'))

@@ -2,6 +2,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect } from 'vitest'
+import { peerTable } from '../integration/loopback.ts'
 import { isRunning, job, until, type Mandate, type Stage } from './processes.ts'
 import { testWithLongLease as test } from './staged.ts'
 
@@ -202,11 +203,18 @@ describe('under --once-per', { concurrent: true }, () => {
   })
 
   test('`resign` stops the command during a drain', async ({ stage }) => {
-    const run = start(stage, ['--once-per', '10m'], ...obliging)
+    // The `local` backend does not carry requests.
+    const { a } = await peerTable('a')
+    const backend = ['--backend', `raft://a@${a}`]
+    const run = start(
+      stage,
+      [...backend, '--self', 'a', '--data', 'a', '--lease', '10s', '--once-per', '10m'],
+      ...obliging,
+    )
     await says(run, 'begun')
     drain(stage)
     await says(run, 'may finish first')
-    stage.start(['resign', 'job'], envOf(stage))
+    stage.start(['resign', 'job', ...backend])
     expect(await run.ended).toBe(79)
   })
 

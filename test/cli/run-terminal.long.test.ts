@@ -52,7 +52,8 @@ describe.runIf(process.platform === 'linux')('in a terminal', { concurrent: true
     await says(terminal, 'campaigning')
     const run = stage.track(Number(/pid (\d+)/.exec(terminal.stdout)?.[1]))
     terminal.kill('SIGKILL')
-    await expect.poll(() => isRunning(run)).toBe(false)
+    await until(() => !isRunning(run), 'the end of `run`')
+    expect(isRunning(run)).toBe(false)
   })
 })
 

@@ -49,7 +49,9 @@ export class Campaign {
   constructor(plan: RunPlan, deps: CampaignDeps) {
     this.#plan = plan
     this.#deps = deps
-    this.#handover = new Handover(plan, deps.log, ({ reason, why }) => this.#commandRun?.handOver(reason, why))
+    this.#handover = new Handover(plan, deps.log, ({ reason, why }) =>
+      this.#commandRun?.handOver(reason, why),
+    )
   }
 
   get commandRun(): CommandRun | undefined {
@@ -97,7 +99,9 @@ export class Campaign {
     delay.reason = undefined
     try {
       if (wait === 0)
-        return await tryOnce(this.#deps, { ...listeners, signal: stop.signal }, (leader) => failed(`'${leader}' leads`))
+        return await tryOnce(this.#deps, { ...listeners, signal: stop.signal }, (leader) =>
+          failed(`'${leader}' leads`),
+        )
       return await untilElected({
         ...this.#deps,
         election,
@@ -105,6 +109,8 @@ export class Campaign {
         failed,
         stop: stop.signal,
         waitMs: wait === undefined ? undefined : Math.max(0, wait - waitedMs),
+        // A drained or unhealthy host would never learn that the holder of an open run has died.
+        keepsWaiting: () => once?.awaitsRun === true && this.#whyNotCampaigning() === undefined,
         // A driver that manages its own sessions throws BACKEND_UNAVAILABLE if waiting does not help.
         waitsForStore: description.type !== 'module' || backend.reconnects === true,
         campaign: (signal) => this.#deps.election.campaign({ ...listeners, signal }),

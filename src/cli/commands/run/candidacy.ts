@@ -32,6 +32,8 @@ export interface Candidacy {
   readonly failures: Pick<FailureReporter, 'untilHealthy'>
   /** Undefined means no limit. */
   readonly waitMs: number | undefined
+  /** Asked whenever `waitMs` has passed. If it returns true, the campaign gets that time again. */
+  readonly keepsWaiting?: () => boolean
   /** Whether to wait for a store that is not reachable yet, for example after the machine has booted. */
   readonly waitsForStore: boolean
   readonly stop: AbortSignal
@@ -45,7 +47,10 @@ export async function untilElected(
 ): Promise<HeldLeadership | 'stopped' | 'not-elected'> {
   const { waitMs, quorum, stop } = candidacy
   const late = new AbortController()
-  const limit = waitMs === undefined ? undefined : setTimeout(() => late.abort(), waitMs)
+  const atLimit = (): void => {
+    if (candidacy.keepsWaiting?.() !== true) late.abort()
+  }
+  const limit = waitMs === undefined ? undefined : setInterval(atLimit, waitMs)
   quorum.start()
   const unwatch = reportLeader(candidacy)
   const either = linkSignals([stop, late.signal])
@@ -57,7 +62,7 @@ export async function untilElected(
     throw error
   } finally {
     either.unlink()
-    clearTimeout(limit)
+    clearInterval(limit)
     unwatch()
     quorum.stop()
   }

@@ -10,7 +10,7 @@ test.for([
   'set -e -o pipefail\na | b',
   'set -o errexit; set -o pipefail; a | b',
 ])('Bash runs %j, but only if /bin/sh lacks the option', (line) => {
-  expect(shellFor(line, REFUSES)).toEqual(['bash', '--posix'])
+  expect(shellFor(line, REFUSES)).toEqual(['bash', '--posix', '--norc'])
   expect(shellFor(line, ACCEPTS)).toEqual([ACCEPTS])
 })
 

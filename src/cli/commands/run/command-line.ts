@@ -17,14 +17,15 @@ export function commandLine(words: readonly string[], shell: boolean): CommandLi
 }
 
 /**
- * Debian's `/bin/sh` refuses `pipefail`, so Bash stands in for it, in the mode that it has where it is `/bin/sh`. The
- * option is never turned on unasked, because `… | head` would then fail.
+ * Debian's `/bin/sh` refuses `pipefail`, so Bash stands in for it, in the mode that it has where it is `/bin/sh`. Without
+ * `--norc` it would read `~/.bashrc` if stdin is a socket, as under PM2. `pipefail` is never turned on unasked, because
+ * `… | head` would then fail.
  */
 export function shellFor(line: string, sh = '/bin/sh'): readonly string[] {
   const needsBash =
     BEGINS_WITH_PIPEFAIL.test(line) &&
     spawnSync(sh, ['-c', 'set -o pipefail'], { stdio: 'ignore' }).status !== 0
-  return needsBash ? ['bash', '--posix'] : [sh]
+  return needsBash ? ['bash', '--posix', '--norc'] : [sh]
 }
 
 /** This is checked before the campaign. Otherwise each replica would win in turn, only to fail to start the command. */

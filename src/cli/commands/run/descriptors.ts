@@ -30,7 +30,8 @@ export function givenDescriptors(): readonly number[] {
   const given: number[] = []
   for (const [descriptor, target] of targets.entries()) {
     const isMarked = descriptor <= LAST_MARKED || given.at(-1) === descriptor - 1
-    if (descriptor >= FIRST && isMarked && target !== undefined && !isOwn(descriptor, target)) given.push(descriptor)
+    if (descriptor >= FIRST && isMarked && target !== undefined && !isOwn(descriptor, target))
+      given.push(descriptor)
   }
   return given
 }
@@ -38,7 +39,8 @@ export function givenDescriptors(): readonly number[] {
 /** A copy of the same end does not count, as in `3>&1`. */
 function hasOtherEnd(descriptor: number, targets: readonly (string | undefined)[]): boolean {
   return targets.some(
-    (target, other) => other >= FIRST && target === targets[descriptor] && accessOf(other) !== accessOf(descriptor),
+    (target, other) =>
+      other >= FIRST && target === targets[descriptor] && accessOf(other) !== accessOf(descriptor),
   )
 }
 

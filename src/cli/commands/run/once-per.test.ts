@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { isDue, isSameHost } from './once-per.ts'
+import { isDue, retryVerdict } from './once-per.ts'
 
 test.each([
   ['a host whose clock is behind', 86_400, -5, false],
@@ -15,11 +15,18 @@ test.each([
 })
 
 test.each([
-  ['two default ids of one host', 'web-a1b2c3d4', 'web-99887766', true],
-  ['the same explicit id', 'backup-1', 'backup-1', true],
-  ['another host', 'web-a1b2c3d4', 'db1-99887766', false],
-  ['a host whose name begins alike', 'web-a1b2c3d4', 'web-2-99887766', false],
-  ['two explicit ids', 'backup-1', 'backup-2', false],
-])('%s: %s and %s being one host is %s', (_, ownId, otherId, expected) => {
-  expect(isSameHost(ownId, otherId, 'web')).toBe(expected)
-})
+  ['succeeded', 90, false, 'skip'],
+  ['succeeded', 110, true, 'skip'],
+  ['running', null, true, 'repeat'],
+  ['interrupted', null, false, 'repeat'],
+  ['interrupted', 110, true, 'repeat'],
+  ['failed', 90, false, 'repeat'],
+  ['failed', 110, false, 'fail'],
+  // The clock of the host that has failed is behind.
+  ['failed', 90, true, 'fail'],
+] as const)(
+  'after the outcome %s at %s, a retry that began at 100 (having waited: %s) is to %s',
+  (outcome, endedAt, hasWaited, verdict) => {
+    expect(retryVerdict({ outcome, endedAt }, { atMs: 100, hasWaited })).toBe(verdict)
+  },
+)
