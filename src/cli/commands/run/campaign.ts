@@ -14,8 +14,9 @@ import { CommandRun, type CommandEnd, type HeldLeadership } from './command-run.
 import { Handover } from './handover.ts'
 import { whyNotElected } from './leader-watch.ts'
 import { startsAgain, type RestartPause, type ShortLeaderships } from './restart.ts'
+import type { RunDeps } from './run-deps.ts'
 import type { Ending } from './run-log.ts'
-import type { RunDeps, RunPlan } from './run-plan.ts'
+import type { RunPlan } from './run-plan.ts'
 import type { WardenLink } from './warden-link.ts'
 
 /** The time limit for a release. If the release does not finish, the successor waits for the lease. */
