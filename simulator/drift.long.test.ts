@@ -2,13 +2,18 @@
  * In time mode, exclusivity relies only on `maxClockDrift`. These tests run one story with clocks that keep to it, and
  * with clocks that don't.
  */
+import { readFileSync, rmSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
+import { RecordedRun } from '../playground/run/recorded-run.ts'
+import { readRecording } from './history/recording.ts'
 import { drawPlan } from './plan/draw-plan.ts'
 import { exclusivity } from './invariants/exclusivity.ts'
 import { withdrawnIsOver } from './invariants/withdrawn-is-over.ts'
 import type { Plan } from './plan/plan.ts'
 import { runPlan } from './run.ts'
 import type { Protocol } from './sweep/level.ts'
+import { recordPlan } from './sweep/recorder.ts'
 
 /** p1 leads and is cut off from all others, which wait. Its clock is much slower than theirs. */
 function cutOffLeader(drift: number, protocol: Protocol = 'raft'): Plan {
@@ -86,4 +91,13 @@ test.each(['paxos', 'bully'] as const)('it is the same for %s', async (protocol)
   expect((await run(0.1)).violations.map(({ message }) => message)).toEqual([
     expect.stringMatching(/^'billing' has two valid leaderships at .*: p1 as p1 .* and p[23] /),
   ])
+})
+
+test('the playground shows both leaders at the end of the recording of an overlap', async () => {
+  const path = await recordPlan(cutOffLeader(0.1, 'paxos'), 'exclusivity')
+  const run = new RecordedRun(readRecording(readFileSync(path!, 'utf8')))
+  rmSync(dirname(path!), { recursive: true })
+  run.goTo(Infinity)
+  expect(run.peers().filter(({ lease }) => lease !== null)).toHaveLength(2)
+  expect(run.cuts()).toHaveLength(2)
 })

@@ -43,6 +43,21 @@ test('a recording shows roles, leases, messages and cuts of each moment', () => 
   expect(run.peers().map(({ lease }) => lease?.token)).toEqual(['token 5', 'token 9'])
 })
 
+test.each([5999.96, 6000.04])('a recording ends on the picture of its violation at %f ms', (atMs) => {
+  const run = new RecordedRun({
+    ...recording,
+    finding: { ...recording.finding, atMs },
+    processes: ['n1', 'n2', 'n3'],
+    leaderships: [recording.leaderships[0]!, { process: 1, token: '9', fromMs: 6000, toMs: 6000 }],
+    lives: [{ process: 2, is: 'dead', fromMs: 3000, toMs: 6000 }],
+    cuts: [{ link: [0, 1], fromMs: 2000, toMs: 6000 }],
+  })
+  run.play(true)
+  while (run.isPlaying) run.tick(50)
+  expect(run.peers().map(({ lease, life }) => lease?.token ?? life)).toEqual(['token 5', 'token 9', 'dead'])
+  expect(run.cuts()).toEqual([[0, 1]])
+})
+
 test.each(['', 'null', '{}', '{"recording":2}'])('a file with %j is not a recording', (text) => {
   expect(() => readRecording(text)).toThrow('it is not a recording')
 })

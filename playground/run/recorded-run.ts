@@ -1,5 +1,5 @@
 /** Plays a recording of the simulator. */
-import type { Recording } from '../../simulator/history/recording.ts'
+import { tenths, type Recording } from '../../simulator/history/recording.ts'
 import type { MessageFacts, Pair, PeerFacts, Span } from '../view/facts.ts'
 import { describePacket } from './describe-message.ts'
 import { Playback, speedFor } from './playback.ts'
@@ -61,8 +61,9 @@ export class RecordedRun extends Playback {
     return this.#nowMs
   }
 
+  /** The time of the last sample. At the exact time of the violation, no span may have begun yet, or all be over. */
   get endMs(): number {
-    return this.recording.finding.atMs
+    return tenths(this.recording.finding.atMs)
   }
 
   protected get fittingSpeed(): number {

@@ -40,6 +40,9 @@ export type RecordedMessage = readonly [
   letter: number,
 ]
 
+/** Rounds a time as a recording does for its spans and messages. The time of its finding is exact. */
+export const tenths = (ms: number): number => Math.round(10 * ms) / 10
+
 const LISTS = ['actions', 'processes', 'leaderships', 'lives', 'cuts', 'letters', 'messages'] as const
 
 /** @throws if the text is not a recording */

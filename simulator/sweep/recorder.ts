@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { AnyPeerMessage, HistoryEvent } from '../history/history.ts'
 import type { Plan } from '../plan/plan.ts'
-import type { Recording, RecordedMessage } from '../history/recording.ts'
+import { tenths, type Recording, type RecordedMessage } from '../history/recording.ts'
 import { runPlan } from '../run.ts'
 import { Spans } from '../history/spans.ts'
 import type { World } from '../world/world.ts'
@@ -155,8 +155,6 @@ class Recorder {
     }
   }
 }
-
-const tenths = (ms: number): number => Math.round(10 * ms) / 10
 
 /** What `describe-message.ts` of the playground reads, and the term. */
 const KEPT = ['kind', 'type', 'term', 'granted', 'accepted', 'isBetter', 'better']
