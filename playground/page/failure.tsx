@@ -2,6 +2,7 @@
 import type { Finding } from '../../simulator/plan/run-link.ts'
 import type { Line } from '../../simulator/sweep/summary.ts'
 import type { Playback } from '../run/playback.ts'
+import { withShortNumbers } from './narrate.ts'
 
 /** A line is seen so much before it happens. */
 const AHEAD_MS = 50
@@ -20,7 +21,7 @@ export function Failure({ playback, finding, actions }: FailureProps) {
   return (
     <section class="failure">
       <h1>{`This run breaks “${claim}”`}</h1>
-      <p>{message}</p>
+      <p>{withShortNumbers(message)}</p>
       <ol>
         {lines.map((line, at) => (
           <li key={at}>
@@ -28,7 +29,7 @@ export function Failure({ playback, finding, actions }: FailureProps) {
               type="button"
               onClick={() => playback.seek(line.atMs - AHEAD_MS)}
             >{`${(line.atMs / 1000).toFixed(3)} s`}</button>
-            {` ${line.actor} ${line.text}`}
+            {` ${line.actor} ${withShortNumbers(line.text)}`}
           </li>
         ))}
       </ol>

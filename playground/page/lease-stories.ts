@@ -6,6 +6,7 @@ import {
   ask,
   awake,
   crash,
+  hasLateWrite,
   hasRole,
   isCut,
   isLed,
@@ -135,8 +136,19 @@ export const drift: Story = {
       ['0.75 seconds', '1.33 seconds'],
       1,
       'So it leads for a third longer than they wait. Mandate allows for a thousandth, and real clocks are better than that.',
+      hasLateWrite('unnoticed'),
+    ),
+    tell(
+      'The resource takes one more write of the old leader. That overwrites nothing newer, because its successor has not written yet.',
+      hasLateWrite('refused'),
+    ),
+    tell(
+      'Now the successor has written. The resource has seen the higher token, and refuses the old leader.',
       isLed,
     ),
-    tell('Now it has stopped as well. The token would have kept the resource safe even so.', isWhole),
+    tell(
+      'The old leader has stopped at last. Its clock failed, but the token kept the writes in order.',
+      isWhole,
+    ),
   ],
 }

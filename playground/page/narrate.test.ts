@@ -4,9 +4,9 @@ import { Stream } from '../../simulator/plan/random-streams.ts'
 import { runEngines } from '../../simulator/plan/run-link.ts'
 import type { Lane } from '../run/history.ts'
 import { Player } from '../run/player.ts'
-import { createScenario, withDeed, type Scenario } from '../run/scenario.ts'
-import { headingOf, lineOf, narrate } from './narrate.ts'
-import { crash, split } from './story-parts.ts'
+import { createScenario, NEVER_MS, withDeed, type Deed, type Scenario } from '../run/scenario.ts'
+import { headingOf, lineOf, narrate, withShortNumbers } from './narrate.ts'
+import { apart, crash, split } from './story-parts.ts'
 
 const SEEDS = 4
 const END_MS = 9000
@@ -56,9 +56,10 @@ function untruthsIn(lane: Lane): string[] {
     [/Nobody leads|no leader|can be elected/g, () => leaders.length === 0],
     [/Too few/g, () => running < (run.engine === 'classic' ? 1 : 3)],
     [/wait for the end of its lease/g, () => run.mode === 'time' && run.engine !== 'classic'],
+    [/Token mode allows/g, () => run.mode === 'token' && leaders.length > 1],
     [/refuse/g, () => run.resource.isGuarded && run.resource.late.length > 0],
     [/took an outdated write of p\d\./g, () => !run.resource.isGuarded && run.resource.late.length > 0],
-    [/not seen the new token/g, () => run.resource.late.at(-1)?.kind === 'unnoticed'],
+    [/not seen a newer token/g, () => run.resource.late.at(-1)?.kind === 'unnoticed'],
   ]
   const untrue = claims.flatMap(([claim, holds]) =>
     [...words.matchAll(claim)].filter(([, subject = '']) => !holds(subject)),
@@ -106,7 +107,43 @@ test('a leader that is paused past its lease always writes too late, and the cap
   for (let at = 2500; at < 2600; at += 10)
     expect(captionAfter(at, 4500)).toContain('The resource refused an outdated write of p2.')
   expect(captionAfter(2540, 3620)).toContain(
-    'took an outdated write of p2, because it had not seen the new token',
+    'took an outdated write of p2, because it had not seen a newer token',
+  )
+})
+
+test('a leader that wakes up while nobody leads makes an outdated write, which is told and counted', () => {
+  const player = new Player(createScenario(), 2000)
+  const act = (deed: Deed) => player.change((scenario, atMs) => withDeed(scenario, atMs, deed))
+  act({ type: 'pause', process: 'p2', forMs: NEVER_MS })
+  while (headingOf(player.lanes) !== 'Nobody leads at the moment.') player.goTo(player.nowMs + 5)
+  act({ type: 'start', process: 'p2' })
+  player.goTo(player.nowMs + 16)
+  expect(headingOf(player.lanes)).toBe('Nobody leads at the moment.')
+  expect(narrate(player.lanes[0]!).text).toContain('The resource took an outdated write of p2')
+  player.goTo(player.nowMs + 20)
+  expect(player.lanes[0]!.history.marks).toMatchObject([{ peer: 1, kind: 'unnoticed' }])
+})
+
+test.each(runEngines)('%s: a leader that is paused right after its election writes too late', (engine) => {
+  const player = new Player(createScenario({ engines: [engine] }), 0)
+  while (player.lanes[0]!.run.leading().length === 0) player.goTo(player.nowMs + 1)
+  player.change((scenario, atMs) =>
+    withDeed(scenario, atMs, { type: 'pause', process: '@leader', forMs: 3000 }),
+  )
+  player.goTo(player.nowMs + 3050)
+  expect(narrate(player.lanes[0]!).text).toContain('The resource refused an outdated write')
+})
+
+test('two leaders in token mode are said to be allowed', () => {
+  const actions = [apart, split(3020, ['@holder'], ['*'], 3000)]
+  const player = new Player(createScenario({ exclusivity: 'token', actions }), 3020)
+  while (player.lanes[0]!.run.leading().length < 2 && player.nowMs < 5000) player.goTo(player.nowMs + 20)
+  expect(narrate(player.lanes[0]!).text).toMatch(/^There are two leaders: .* Token mode allows that/)
+})
+
+test('the numbers of a failure are rounded, but not its tokens', () => {
+  expect(withShortNumbers('forMs=314.396578128511 rate=1.000412345 rank 2.3 token 1799178260000001')).toBe(
+    'forMs=314.4 rate=1.0004 rank 2.3 token 1799178260000001',
   )
 })
 

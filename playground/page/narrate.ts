@@ -22,7 +22,7 @@ export function narrate(lane: Lane): Narrated {
   const late = run.resource.late.findLast(({ atMs }) => run.now - atMs < LATE_WRITE_MS)
   if (late === undefined) return { text: state, isAlarming: second !== undefined }
   const verb = late.kind === 'refused' ? 'refused' : 'took'
-  const why = late.kind === 'unnoticed' ? ', because it had not seen the new token yet' : ''
+  const why = late.kind === 'unnoticed' ? ', because it had not seen a newer token yet' : ''
   const write = `The resource ${verb} an outdated write of ${run.peers()[late.peer]?.id}${why}.`
   return { text: `${state} ${write}`, isAlarming: late.kind === 'harmful' || second !== undefined }
 }
@@ -57,6 +57,14 @@ export function lineOf(run: Run): string {
   )
 }
 
+/** Rounds the numbers in a text of the simulator. Small ones keep more digits, because a clock may run at 1.0004. */
+export function withShortNumbers(text: string): string {
+  return text.replaceAll(/\d+\.\d{5,}/g, (digits) => {
+    const number = Number(digits)
+    return String(Number(number.toFixed(number < 10 ? 4 : 1)))
+  })
+}
+
 /** Whether an election would fail even on a whole network. */
 export function hasTooFew(run: Run): boolean {
   return run.lives().filter((life) => life === 'running').length < quorumOf(run)
@@ -78,7 +86,8 @@ function rivalry(run: Run): string {
   const names = run
     .leading()
     .map(({ peer, leadership }) => `${run.peers()[peer]?.id} with ${run.tokenName(leadership.token)}`)
-  return `There are ${NUMBERS[names.length]} leaders: ${list.format(names)}.`
+  const why = run.mode === 'token' && run.engine !== 'classic' ? ' Token mode allows that.' : ''
+  return `There are ${NUMBERS[names.length]} leaders: ${list.format(names)}.${why}`
 }
 
 function reign({ run, history }: Lane, { peer, colour, leadership }: Leader): string {

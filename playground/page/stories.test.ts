@@ -46,3 +46,9 @@ test('the bully story ends with the leaders that it names', () => {
   expect(leaders).toEqual([['p3'], ['p5']])
   expect(player.lanes[0]!.history.marks).toEqual([])
 })
+
+test('the story of the slow clock ends with the one taken and the one refused write that it names', () => {
+  const story = stories.find(({ id }) => id === 'drift')!
+  const { lanes } = new Player(story.scenario(), story.fromMs, story)
+  expect(lanes[0]!.history.marks.map(({ kind }) => kind)).toEqual(['unnoticed', 'refused'])
+})

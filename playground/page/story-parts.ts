@@ -3,6 +3,7 @@ import type { CoreAction } from '../../simulator/core/core-plan.ts'
 import type { Lane } from '../run/history.ts'
 import type { Run } from '../run/run.ts'
 import type { Step } from '../run/story.ts'
+import type { Mark } from '../view/facts.ts'
 
 // ---- faults -------------------------------------------------------------------------------------------------------------
 
@@ -56,6 +57,8 @@ export const hasRole = (run: Run, role: string): number =>
   run.peers().filter((peer) => peer.role === role).length
 export const lives = (life: 'dead' | 'paused' | 'running', peers: number): State =>
   of((run) => count(run, life) === peers)
+export const hasLateWrite = (kind: Mark['kind']): State =>
+  of(({ resource }) => resource.late.some((write) => write.kind === kind))
 export const isLed = of((run) => awake(run) === 1)
 export const isVacant = of((run) => awake(run) === 0)
 export const isWhole = of((run) => run.cuts().length === 0)

@@ -32,7 +32,7 @@ export class Resource {
   readonly isGuarded: boolean
   /** The newest write that it took. */
   newest: Pick<Write, 'token' | 'colour'> | null = null
-  /** Writes with an old token. */
+  /** Writes that arrived after their leadership had ended or been superseded. */
   readonly late: Mark[] = []
   readonly #writes: Write[] = []
   readonly #world: World
@@ -42,32 +42,33 @@ export class Resource {
     this.#world = world
     this.#leaders = leaders
     this.isGuarded = isGuarded
-    world.scheduler.after(WORK_MS, () => this.#begin())
   }
 
-  #begin(): void {
+  /** Lets a leader write again and again, from now until its leadership ends. */
+  employ(leader: Leader): void {
     const { scheduler, machines } = this.#world
-    for (const leader of this.#leaders()) {
-      const incarnation = machines[leader.peer]?.process?.incarnation
-      if (incarnation === undefined || incarnation.frozen || !leader.leadership.isValid()) continue
-      // A careful leader begins no write that could outlast its lease.
-      if (leader.leadership.remainingMs() <= WORK_MS + TRAVEL_MS) continue
-      const { token } = leader.leadership
-      const work = new ProcessTask(incarnation, 'input', 9, () => this.#send({ ...leader, token }))
-      scheduler.put(work, scheduler.now + WORK_MS)
-    }
-    scheduler.after(WORK_MS, () => this.#begin())
+    const { leadership } = leader
+    const incarnation = machines[leader.peer]?.process?.incarnation
+    if (incarnation === undefined || !leadership.isValid()) return
+    // A careful leader begins no write that could outlast its lease.
+    const hasTime = leadership.remainingMs() > WORK_MS + TRAVEL_MS
+    const { token } = leadership
+    const work = new ProcessTask(incarnation, 'input', 9, () => {
+      if (hasTime) this.#send(leader, token)
+      this.employ(leader)
+    })
+    scheduler.put(work, scheduler.now + WORK_MS)
   }
 
-  #send({ peer, colour, token }: Omit<Leader, 'leadership'> & { readonly token: number }): void {
+  #send({ peer, colour, leadership }: Leader, token: number): void {
     const { scheduler } = this.#world
     const key = this.#writes.length
     const write: Write = { key, peer, colour, token, sentAt: scheduler.now, verdict: 'none' }
     this.#writes.push(write)
-    scheduler.after(TRAVEL_MS, () => this.#judge(write))
+    scheduler.after(TRAVEL_MS, () => this.#judge(write, leadership))
   }
 
-  #judge(write: Write): void {
+  #judge(write: Write, leadership: Leadership): void {
     const mark = { peer: write.peer, atMs: this.#world.scheduler.now }
     if (this.newest !== null && write.token < this.newest.token) {
       write.verdict = this.isGuarded ? 'refused' : 'harmful'
@@ -76,8 +77,8 @@ export class Resource {
     }
     write.verdict = 'taken'
     this.newest = write
-    if (this.#leaders().some(({ leadership }) => leadership.token > write.token))
-      this.late.push({ ...mark, kind: 'unnoticed' })
+    const isSuperseded = this.#leaders().some((other) => other.leadership.token > write.token)
+    if (isSuperseded || !leadership.isValid()) this.late.push({ ...mark, kind: 'unnoticed' })
   }
 
   /** The writes that are on their way, and those that were answered a moment ago. */

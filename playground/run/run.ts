@@ -76,7 +76,9 @@ export class Run {
   #elected(leadership: Leadership): void {
     if (leadership.plan.election !== this.election) return
     const colour = this.#leaders.length
-    this.#leaders.push({ leadership, colour, peer: this.#world.placeOf(leadership.plan.process) })
+    const leader = { leadership, colour, peer: this.#world.placeOf(leadership.plan.process) }
+    this.#leaders.push(leader)
+    this.resource.employ(leader)
   }
 
   get now(): number {

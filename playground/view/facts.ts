@@ -69,7 +69,7 @@ export interface Span {
   toMs: number
 }
 
-/** A write of a leader that already has a successor. It is `unnoticed` if it arrives before the successor's first one. */
+/** A write of a leader that has lost its lease or has a successor. It is `unnoticed` until a successor has written. */
 export interface Mark {
   readonly peer: number
   readonly kind: 'refused' | 'harmful' | 'unnoticed'
