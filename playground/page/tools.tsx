@@ -1,6 +1,6 @@
 /** The tools that change peers and links. A click on a peer uses the chosen tool, or undoes its effect. */
 import type { MessageFacts, Pair, PeerFacts } from '../view/facts.ts'
-import { cutsAfterToggling, isCutOff } from '../run/cut-off.ts'
+import { isCutOff, withPeerToggled } from '../run/cut-off.ts'
 import type { Player } from '../run/player.ts'
 import type { Run } from '../run/run.ts'
 import { NEVER_MS, withCuts, withDeed } from '../run/scenario.ts'
@@ -34,7 +34,7 @@ export function press(tool: Tool, player: Player, peer: PeerFacts): void {
     if (tool === 'pause') return withDeed(scenario, atMs, { type: 'pause', process, forMs: NEVER_MS })
     if (tool === 'clock')
       return withDeed(scenario, atMs, { type: 'skew', process, rate: clockRate === 1 ? SLOW_CLOCK : 1 })
-    return withCuts(scenario, atMs, cutsAfterToggling(player.lanes[0]!.run, process))
+    return withPeerToggled(scenario, atMs, player.lanes[0]!.run, process)
   })
 }
 

@@ -1,5 +1,6 @@
 /** Isolates single peers from all others. */
 import type { Run } from './run.ts'
+import { withCuts, type Scenario } from './scenario.ts'
 
 export function isCutOff(run: Run, id: string): boolean {
   const ids = run.peers().map((peer) => peer.id)
@@ -7,15 +8,28 @@ export function isCutOff(run: Run, id: string): boolean {
 }
 
 /**
- * The links that are cut once this peer has been cut off, or connected again. Other peers that are cut off stay so,
- * unless nobody else is left.
+ * Cuts this peer off from `atMs` on, or connects it again. Other peers that are cut off stay so.
+ *
+ * Once all peers but one are cut off, that one has no link either, and the links alone do not tell it from the others.
+ * So the plan names each peer that the user chose, with a cut from everybody (`*`).
  */
-export function cutsAfterToggling(run: Run, id: string): (readonly [string, string])[] {
+export function withPeerToggled(scenario: Scenario, atMs: number, run: Run, id: string): Scenario {
   const ids = run.peers().map((peer) => peer.id)
   const others = ids.filter((other) => other !== id)
   const isolated = others.filter((other) => isCutOff(run, other))
-  const staying = isolated.length < others.length ? isolated : []
-  const unreached = isCutOff(run, id) ? staying : others
+  const ways = scenario.plan.actions.flatMap((one) =>
+    one.type === 'cut' && one.forMs === null ? one.ways : [],
+  )
+  const chosen = isolated.filter((other) => ways.some(([from, to]) => from === other && to === '*'))
+  // A peer that is connected again needs somebody to reach.
+  const staying = [isolated, chosen].find(({ length }) => length < others.length) ?? []
+  const [unreached, named] = isCutOff(run, id)
+    ? [staying, chosen.filter((other) => staying.includes(other))]
+    : [[], [...chosen, id]]
   const cuts = run.cuts().map(([a, b]) => [ids[a]!, ids[b]!] as const)
-  return [...cuts.filter((pair) => !pair.includes(id)), ...unreached.map((other) => [id, other] as const)]
+  return withCuts(scenario, atMs, [
+    ...cuts.filter((pair) => !pair.includes(id)),
+    ...unreached.map((other) => [id, other] as const),
+    ...named.map((one) => [one, '*'] as const),
+  ])
 }
