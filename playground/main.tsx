@@ -15,8 +15,12 @@ const prefersStill = matchMedia('(prefers-reduced-motion: reduce)').matches
 /** The range of the slider. */
 const SPEEDS = { least: 0.01, most: 10 }
 
+type Page = (problem: string | null) => ComponentChild
+
 /** Kept, so that a file that does not open leaves the run as it is. */
-let page: (problem: string | null) => ComponentChild = () => null
+let page: Page = () => null
+/** The page of each entry in the browser's history, by its state. Back needs it for a run that has no address. */
+const visited = new Map<unknown, Page>()
 
 /** @throws if the link is damaged */
 async function playerOf(hash: string): Promise<Player> {
@@ -49,8 +53,15 @@ function draw(problem: string | null = null): void {
   if (root !== null) render(page(problem), root)
 }
 
+function turnTo(next: Page): void {
+  // States outlive a reload, so a counter would give two entries the same one.
+  if (history.state === null) history.replaceState(Math.random(), '')
+  visited.set(history.state, next)
+  page = next
+  draw()
+}
+
 function show(player: Player): void {
-  page = (problem) => <App player={player} problem={problem} onPlayer={begin} onFile={onFile} />
   let { scenario } = player
   player.onChange(() => {
     if (player.scenario !== scenario) forgetAddress()
@@ -58,7 +69,7 @@ function show(player: Player): void {
     // A message about a file or a link has been read by the time that the visitor does something else.
     draw()
   })
-  draw()
+  turnTo((problem) => <App player={player} problem={problem} onPlayer={begin} onFile={onFile} />)
 }
 
 function begin(player: Player): void {
@@ -68,10 +79,13 @@ function begin(player: Player): void {
 
 /** Once the run has changed, its address would bring back the old one. */
 function forgetAddress(): void {
-  history.replaceState(null, '', '#')
+  history.replaceState(history.state, '', '#')
 }
 
 async function open(): Promise<void> {
+  const known = visited.get(history.state)
+  // A link to the present address may keep the state of its entry, but asks for a new beginning.
+  if (known !== undefined && known !== page) return turnTo(known)
   const player = await playerOf(location.hash).catch(() => undefined)
   show(player ?? (await playerOf('')))
   if (player === undefined)
@@ -87,8 +101,7 @@ async function openRecording(file: File): Promise<void> {
     const run = new RecordedRun(readRecording(await file.text()))
     forgetAddress()
     run.onChange(() => draw())
-    page = (problem) => <RecordingPage run={run} problem={problem} onFile={onFile} />
-    draw()
+    turnTo((problem) => <RecordingPage run={run} problem={problem} onFile={onFile} />)
   } catch {
     draw('This file does not open, because it is not a recording of “mandate simulate”.')
   }

@@ -95,7 +95,7 @@ function Share({ player }: { readonly player: Player }) {
       chapter === null
         ? `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`
         : `#story=${chapter.story.id}&at=${Math.ceil(nowMs)}`
-    history.replaceState(null, '', speed === null ? link : `${link}&speed=${speed.toPrecision(3)}`)
+    history.replaceState(history.state, '', speed === null ? link : `${link}&speed=${speed.toPrecision(3)}`)
     try {
       await navigator.clipboard.writeText(location.href)
       setResult('Link copied')

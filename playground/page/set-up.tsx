@@ -22,13 +22,15 @@ export function SetUp({ player, onScenario }: SetUpProps) {
     onScenario(createScenario({ ...scenario, peers, seed, exclusivity, ...change }))
   const select = (next: readonly (string | undefined)[]): void => {
     const engines = [...new Set(next)].filter((name) => runEngines.includes(name as RunEngine)) as RunEngine[]
-    player.change(({ modes: _, ...now }) => ({ ...now, engines }))
+    player.configure(({ modes: _, ...now }) => ({ ...now, engines }))
   }
   // One mode ends a comparison of two modes.
   const setMode = (mode: 'time' | 'token'): void =>
-    onScenario(
-      createScenario({ engines: [...new Set(scenario.engines)], peers, seed, exclusivity: mode, isGuarded }),
-    )
+    player.configure(({ modes: _, ...now }) => ({
+      ...now,
+      engines: [...new Set(now.engines)],
+      plan: { ...now.plan, candidates: now.plan.candidates.map((one) => ({ ...one, exclusivity: mode })) },
+    }))
   const others = Object.fromEntries(
     Object.entries(engineNames).filter(([name]) => name !== first || name === second),
   )
@@ -59,11 +61,14 @@ export function SetUp({ player, onScenario }: SetUpProps) {
         options={{ time: 'after its lease: time mode', token: 'at once: token mode' }}
         onChoose={(mode) => setMode(mode as 'time' | 'token')}
       />
+      {exclusivity === 'token' && (
+        <small>Token mode allows two leaders at once, so the resource has to refuse old tokens.</small>
+      )}
       <label class="tick">
         <input
           type="checkbox"
           checked={isGuarded}
-          onChange={() => player.change((now) => ({ ...now, isGuarded: !isGuarded }))}
+          onChange={() => player.configure((now) => ({ ...now, isGuarded: !isGuarded }))}
         />
         <span>The resource refuses old tokens</span>
       </label>

@@ -69,6 +69,18 @@ test('a change after going back drops the whole old future, including the ends o
   expect(player.lanes[0]?.run.lives()).toEqual(['running', 'running', 'running', 'dead', 'paused'])
 })
 
+test('a setting that is changed after going back keeps the later faults, and the time line', () => {
+  const player = new Player(createScenario(), 2000)
+  player.change((scenario, atMs) => withDeed(scenario, atMs, crash(0, 'p2')))
+  player.goTo(2500)
+  player.goTo(100)
+  player.configure((scenario) => ({ ...scenario, engines: ['raft', 'paxos'] }))
+  expect([player.nowMs, player.seenMs]).toEqual([100, 2500])
+  expect(player.lanes[1]?.history.spans).toContainEqual(expect.objectContaining({ kind: 'dead', toMs: 2500 }))
+  player.goTo(2500)
+  expect(player.lanes.map(({ run }) => run.lives()[1])).toEqual(['dead', 'dead'])
+})
+
 test('a paused peer and a dead one go on when they are started', () => {
   const player = new Player(createScenario(), 2000)
   const act = (deed: Deed) => player.change((scenario, atMs) => withDeed(scenario, atMs, deed))

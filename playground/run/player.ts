@@ -108,4 +108,18 @@ export class Player extends Playback {
     this.seenMs = this.nowMs
     this.changed()
   }
+
+  /** Changes a setting of the whole run. The faults stay, also later ones, unless they are those of a story. */
+  configure(next: (scenario: Scenario) => Scenario): void {
+    if (this.chapter !== null) return this.change(next)
+    const { nowMs, seenMs } = this
+    // The violation that the simulator found may not happen with the new setting.
+    const { finding: _, ...scenario } = this.scenario
+    this.scenario = next(scenario)
+    this.#begin()
+    // The time line goes on showing all that was seen.
+    this.goTo(seenMs)
+    this.goTo(nowMs)
+    this.changed()
+  }
 }
