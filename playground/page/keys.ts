@@ -20,14 +20,18 @@ export function listenToKeys(playback: Playback): () => void {
     else return
     event.preventDefault()
   }
-  // A button keeps the focus after a mouse click, so Space would press it again. A click by keyboard has no `detail`.
-  const leaveButton = ({ detail }: MouseEvent): void => {
-    if (detail > 0 && document.activeElement instanceof HTMLButtonElement) focusStage()
+  // A control keeps the focus after a mouse click, and would take these keys for itself. The click that a label passes
+  // on to its input does not tell reliably whether a mouse made it, so the last device is remembered.
+  let isPointing = false
+  const leaveControl = (): void => {
+    if (isPointing && document.activeElement?.matches('button, [type=radio], [type=checkbox]') === true)
+      focusStage()
   }
-  addEventListener('keydown', listen)
-  addEventListener('click', leaveButton)
-  return () => {
-    removeEventListener('keydown', listen)
-    removeEventListener('click', leaveButton)
-  }
+  const listening = new AbortController()
+  const { signal } = listening
+  addEventListener('pointerdown', () => (isPointing = true), { signal })
+  addEventListener('keydown', () => (isPointing = false), { signal, capture: true })
+  addEventListener('keydown', listen, { signal })
+  addEventListener('click', leaveControl, { signal })
+  return () => listening.abort()
 }

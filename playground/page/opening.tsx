@@ -10,8 +10,9 @@ export function Opening({ player }: { readonly player: Player }) {
   const dead = runs.flatMap((run) => run.peers().filter(({ life }) => life === 'dead'))
   const isStuck = dead.length > 0 && runs.some((run) => hasTooFew(run) && run.leading().length === 0)
   const isIdle = leader === undefined && !isStuck
-  const act = (): void => {
-    if (isIdle) return
+  const act = ({ detail: clicks }: MouseEvent): void => {
+    // The first half of a double click may have turned "Kill" into "Restart".
+    if (isIdle || (isStuck && clicks > 1)) return
     const deeds: readonly Deed[] = isStuck
       ? dead.map(({ id }) => ({ type: 'start', process: id }))
       : [{ type: 'crash', process: '@leader', backAfterMs: null }]
