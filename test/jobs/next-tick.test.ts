@@ -1,5 +1,5 @@
-import { Cron, CronDate } from 'croner'
-import { expect, test, vi } from 'vitest'
+import { Cron, CronDate, CronPattern } from 'croner'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { DIALECT } from '../../src/jobs/cron/syntax.ts'
 import { nextTick, type NextTickOptions } from '../../src/jobs/index.ts'
 
@@ -24,6 +24,29 @@ test('it has the syntax and the rules for daylight saving time of cron()', () =>
   expect(inBerlin('*/30 * * * *', '2027-10-31T00:30Z')).toEqual(new Date('2027-10-31T01:00Z'))
 })
 
+test.each([
+  ['0 2-22/4 * * *', '0 2,6,10,14,18,22 * * *'],
+  ['10-50/20 2 * * *', '10,30,50 2 * * *'],
+  ['0-30/30 0 1,2-4/2 * * *', '0,30 0 1,2,4 * * *'],
+])("'%s' has the ticks of '%s' when the clocks are changed", (stepped, list) => {
+  const ticksOf = (expression: string, start: string): Date[] => {
+    let last = new Date(start)
+    return Array.from({ length: 8 }, () => (last = nextTick(expression, { timezone, after: last })!))
+  }
+  for (const start of ['2027-03-27T22:00Z', '2027-10-30T22:00Z'])
+    expect(ticksOf(stepped, start)).toEqual(ticksOf(list, start))
+  expect(ticksOf(stepped, '2027-03-27T22:00Z')).toContainEqual(new Date('2027-03-28T01:00Z'))
+})
+
+test('hundreds of schedules are parsed once each, and need no full search on an ordinary day', () => {
+  const parses = vi.spyOn(CronPattern.prototype as unknown as { parse(): void }, 'parse')
+  onTestFinished(() => parses.mockRestore())
+  for (let day = 1; day <= 5; day++)
+    for (let at = 0; at < 400; at++)
+      inBerlin(`${at % 60} ${Math.floor(at / 60)} * * TUE-SAT`, `2027-06-0${day}`)
+  expect(parses).toHaveBeenCalledTimes(400)
+})
+
 test('after the last date there is none', () => {
   expect(inBerlin('0 0 9 15 1 * 2040', '2027-01-01')).toEqual(new Date('2040-01-15T08:00Z'))
   expect(inBerlin('0 0 9 15 1 * 2040', '2040-01-15T08:00Z')).toBeNull()
@@ -35,6 +58,8 @@ test.each<[string, unknown, unknown]>([
   ['expression', '0 9 1-7 * 1', { timezone }],
   ['expression', '2040-01-15T09:00:00', { timezone }],
   ['expression', 'a'.repeat(1e6), { timezone }],
+  ['expression', '0 2-22/25 * * *', { timezone }],
+  ['expression', '0 2-24/4 * * *', { timezone }],
   ['expression', null, { timezone }],
   ['timezone', '*/5 * * * *', undefined],
   ['timezone', '*/5 * * * *', {}],

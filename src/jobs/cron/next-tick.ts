@@ -3,6 +3,7 @@ import { isTime } from '../format/record.ts'
 import { check } from '../options.ts'
 import type { NextTick } from '../rules/timetable.ts'
 import { checkText, ticksOf } from './expression.ts'
+import { recent } from './recent.ts'
 import { TIME_ZONE } from './time-zone.ts'
 
 export interface NextTickOptions {
@@ -15,9 +16,8 @@ export interface NextTickOptions {
   readonly after?: Date | number | undefined
 }
 
-/** Schedules that fall due together are often equal. A parsed one takes about 160 kB, so only a few are kept. */
-const RECENT_MAX = 16
-const recent = new Map<string, NextTick>()
+/** A parsed schedule takes 1 to 5 kB. */
+const parsed = recent<string, NextTick>(4096)
 
 /**
  * The next time at which `cron()` would run an expression, or null if its last date has passed. It has the same syntax,
@@ -34,9 +34,7 @@ export function nextTick(expression: string, options: NextTickOptions): Date | n
   check(isTime(afterMs) && afterMs >= 0, 'after', after, 'a Date or ms since 1970')
 
   const key = JSON.stringify([expression, timezone])
-  const next = recent.get(key) ?? ticksOf(expression, timezone, Number(afterMs))
-  if (!recent.has(key) && recent.size >= RECENT_MAX) recent.clear()
-  recent.set(key, next)
+  const next = parsed(key, () => ticksOf(expression, timezone, Number(afterMs)))
   const tick = next(Number(afterMs))
   return tick === Infinity ? null : new Date(tick)
 }

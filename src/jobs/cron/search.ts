@@ -1,69 +1,50 @@
 /**
- * Finds the next tick of an expression. The calendar and daylight saving time are left to croner, which tries one local
- * time after another for hundreds of years. That takes half a minute for an expression whose times are all skipped by
- * daylight saving time, so this file leaves out the years and the seconds that cannot change the answer.
+ * Finds the next tick of an expression. Nearly always, that is the next local time that matches, minus the zone's offset.
+ * Around a change of the clocks a local time may be missing or ambiguous, so there the answer is left to the full search,
+ * as are dates that are very rare.
  */
-import { Cron, CronPattern } from 'croner'
+import { CronPattern } from 'croner'
 import type { NextTick } from '../rules/timetable.ts'
+import { Calendar } from './calendar.ts'
+import { fullSearch } from './full-search.ts'
+import { steadyOffsetIn, type SteadyOffset } from './offsets.ts'
+import { recent } from './recent.ts'
 import { DIALECT } from './syntax.ts'
 
-const MINUTE_MS = 60_000
-/** A year begins on one of seven weekdays, and is a leap year or not. */
-const CALENDARS = 14
+/** No expression has a tick from the year 10,000 on. */
+const END_MS = Date.UTC(10_000, 0, 2)
+
+/** Each takes up to 240 kB. */
+const fullSearches = recent<string, NextTick>(16)
 
 /** `expression` is in croner's syntax. @throws croner's error if it is not valid */
 export function tickSearch(expression: string, timezone: string | undefined): NextTick {
-  const { second: seconds, year: years, pattern } = new CronPattern(expression, undefined, DIALECT)
-  // A nickname has been replaced by its fields.
-  const fields = pattern.split(' ')
-  const [second = '', ...minuteToWeekday] = fields.length === 5 ? ['0', ...fields] : fields.slice(0, 6)
-  const search = (secondField: string) => searchIn([secondField, ...minuteToWeekday], years, timezone)
-  const nextSecond = search(second)
-  const lastSecond = seconds.lastIndexOf(1)
-  if (seconds.indexOf(1) === lastSecond) return nextSecond
+  const calendar = new Calendar(new CronPattern(expression, undefined, DIALECT))
+  const offsetAt = steadyOffsetIn(timezone)
+  /** A job asks about the same ticks again and again, and each answer holds from the time of its question on. */
+  let answers: readonly { readonly afterMs: number; readonly tick: number }[] = []
 
-  // A step stays a step, because it selects the rule for daylight saving time.
-  const nextMinute = search(/[*?/]/.test(second) ? '*/60' : '0')
+  function slowSearch(afterMs: number): number {
+    const known = answers.find((answer) => answer.afterMs <= afterMs && afterMs < answer.tick)
+    if (known !== undefined) return known.tick
+    const tick = fullSearches(`${timezone} ${expression}`, () => fullSearch(expression, timezone))(afterMs)
+    answers = [{ afterMs, tick }, ...answers.slice(0, 3)]
+    return tick
+  }
+
   return (afterMs) => {
-    // This is the current minute only if it matches and has a second left.
-    const minuteMs = nextMinute(Math.floor((afterMs - lastSecond * 1000) / MINUTE_MS) * MINUTE_MS)
-    return minuteMs === Infinity ? Infinity : nextSecond(Math.max(afterMs, minuteMs - 1000))
+    const secondMs = Math.floor(afterMs / 1000) * 1000
+    return steadySearch(calendar, offsetAt, secondMs + 1000) ?? slowSearch(secondMs)
   }
 }
 
-/** `years` has a 1 for each year that matches. */
-function searchIn(
-  fields: readonly string[],
-  years: readonly number[],
-  timezone: string | undefined,
-): NextTick {
-  const options = timezone === undefined ? DIALECT : { ...DIALECT, timezone }
-  let latest: { readonly year: number; readonly cron: Cron | undefined } | undefined
-  return (afterMs) => {
-    const after = new Date(afterMs)
-    const year = after.getUTCFullYear()
-    if (latest?.year !== year) {
-      const yearField = yearsToSearch(years, year).join(',')
-      latest = {
-        year,
-        cron: yearField === '' ? undefined : new Cron([...fields, yearField].join(' '), options),
-      }
-    }
-    return latest.cron?.nextRun(after)?.getTime() ?? Infinity
-  }
-}
-
-/**
- * If no date of a whole year matches, none does in a later year with the same calendar, so one year of each calendar is
- * enough. The years next to `current` do not count as whole, because the zone's year may differ from that in UTC.
- */
-function yearsToSearch(years: readonly number[], current: number): number[] {
-  const near = [current - 1, current, current + 1].filter((year) => year > 0 && years[year] === 1)
-  const firstByCalendar = new Map<string, number>()
-  for (let year = current + 2; year < years.length && firstByCalendar.size < CALENDARS; year++) {
-    if (years[year] !== 1) continue
-    const calendar = [0, 2].map((month) => new Date(Date.UTC(year, month)).getUTCDay()).join()
-    if (!firstByCalendar.has(calendar)) firstByCalendar.set(calendar, year)
-  }
-  return [...near, ...firstByCalendar.values()]
+function steadySearch(calendar: Calendar, offsetAt: SteadyOffset, fromMs: number): number | undefined {
+  if (fromMs >= END_MS) return Infinity
+  const offset = offsetAt(fromMs)
+  const localMs = Number.isNaN(offset) ? undefined : calendar.firstFrom(fromMs + offset)
+  if (localMs === undefined) return undefined
+  // The clocks may be changed long before the tick.
+  const laterOffset = offsetAt(localMs - offset)
+  const tick = localMs - laterOffset
+  return !Number.isNaN(tick) && offsetAt(tick) === laterOffset ? tick : undefined
 }

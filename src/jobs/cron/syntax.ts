@@ -8,7 +8,7 @@ export const WEEKDAYS = ['SUN', 'MON', 'TUE', 'WED', 'THU', 'FRI', 'SAT']
 const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', 'OCT', 'NOV', 'DEC']
 const FULL_NAME =
   /\b((sun|mon|tues|wednes|thurs|fri|satur)day|january|february|march|april|june|july|august|september|october|november|december)\b/gi
-const RANGE = /(\w+)-(\w+)(?:\/([1-9]\d*))?(#\w)?(?=,|$)/g
+const RANGE = /(?<![^,+])(\w+)-(\w+)(?:\/([1-9]\d*))?(#\w)?(?=,|$)/g
 const EITHER_DAY = '|'
 
 interface Cycle {
@@ -41,31 +41,38 @@ export function positionsIn({ length }: Fields): { hour: number; day: number; we
 /** Rewrites the expression in croner's syntax. What is wrong stays as it is, for croner to refuse. */
 export function forCroner(fields: Fields): string {
   if (fields.length < 5) return fields.join(' ')
-  const { day, weekday } = positionsIn(fields)
+  const { hour, day, weekday } = positionsIn(fields)
   const cycles = fields.length === 5 ? CYCLES.slice(1) : CYCLES
   return fields
     .map((field, at) => {
       const isEither = at === weekday && field.startsWith(EITHER_DAY) && !/^[*?]$/.test(fields[day] ?? '')
       const short = (isEither ? field.slice(1) : field).replace(FULL_NAME, (name) => name.slice(0, 3))
-      return cycles[at] === undefined ? short : unwrapped(short, cycles[at])
+      return cycles[at] === undefined ? short : listed(short, cycles[at], at <= hour)
     })
     .join(' ')
 }
 
-/** Replaces each range that passes the end of its cycle with a list, so that the hours `22-2` become `22,23,0,1,2`. */
-function unwrapped(field: string, { first, last, length, names = [] }: Cycle): string {
+/**
+ * Replaces two kinds of ranges with lists. One passes the end of its cycle, so the hours `22-2` become `22,23,0,1,2`. The
+ * other has a step in the time of day, as in `2-22/4`, which croner would treat like a `*` when the clocks are changed.
+ */
+function listed(field: string, { first, last, length, names = [] }: Cycle, isTimeOfDay: boolean): string {
   const valueOf = (text: string): number => {
     const value = /^\d+$/.test(text) ? Number(text) : first + names.indexOf(text.toUpperCase())
     return value >= first && value <= last ? value : NaN
   }
-  return field.replace(RANGE, (range, start: string, end: string, step = '1', nth: string = '') => {
-    const [from, to] = [valueOf(start), valueOf(end)]
-    if (!(from > to)) return range
-    const values: string[] = []
-    for (let value = from; value <= to + length; value += Number(step))
-      values.push(`${first + ((value - first) % length)}${nth}`)
-    return values.join(',')
-  })
+  return field.replace(
+    RANGE,
+    (range, start: string, end: string, step: string | undefined, nth: string = '') => {
+      const [from, to] = [valueOf(start), valueOf(end)]
+      const isStepped = isTimeOfDay && from <= to && Number(step) <= length
+      if (!(from > to || isStepped)) return range
+      const values: string[] = []
+      for (let value = from; value <= (isStepped ? to : to + length); value += Number(step ?? 1))
+        values.push(`${first + ((value - first) % length)}${nth}`)
+      return values.join(',')
+    },
+  )
 }
 
 /** The values that match in each field, or undefined if the expression is not valid. */
