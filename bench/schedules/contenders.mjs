@@ -7,13 +7,16 @@ import { sleep } from '../harness/figures.mjs'
 export const REPLICAS = 3
 /** As in the example, whose leader runs them all. Each replica of a queue gets a third. */
 export const AT_ONCE = 30
+/** The example's leader has a pool of this size. Each replica of a queue gets a third, and more for the queue itself. */
+const CONNECTIONS = 30
 const QUEUE = 'customers'
 const MINUTE_MS = 60_000
 
 /**
  * `register` stores the schedules, and resolves when they can be made due. `prepare` runs in each replica before the
- * clock starts, and may resolve with a function that the replica calls at the start. `start` runs once at that time.
- * `urls` has the servers of `stores`, and `customersAt(tickMs)` gives the schedules that have this tick.
+ * clock starts, and may resolve with a function that the replica calls at the start. A contender that is
+ * running by then has `makeDue` instead, which is told when the clock will start. `urls` has the servers of `stores`, and
+ * `customersAt(tickMs)` gives the schedules that have this tick.
  */
 export const contenders = {
   Mandate: {
@@ -27,7 +30,7 @@ export const contenders = {
       // The program runs until it is killed.
       void import('../../examples/schedules/main.js')
     },
-    start: ({ pool }) => pool.query('UPDATE customers SET next_run_at = now()'),
+    makeDue: ({ pool }, atMs) => pool.query('UPDATE customers SET next_run_at = $1', [new Date(atMs)]),
   },
   BullMQ: {
     stores: ['postgres', 'redis'],
@@ -74,7 +77,7 @@ export const contenders = {
 }
 
 function syncIn(connectionString) {
-  const pool = new pg.Pool({ connectionString })
+  const pool = new pg.Pool({ connectionString, max: CONNECTIONS / REPLICAS })
   return async ({ data: customer }) => {
     const tick = new Date()
     await store(pool, customer, tick, await download(customer, tick))

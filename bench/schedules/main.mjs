@@ -1,9 +1,9 @@
-// Ten thousand customers that are due together: examples/schedules/ as printed, beside two job queues.
+// Ten thousand customers with 400 schedules that are due together: examples/schedules/ as printed, beside two job queues.
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import pg from 'pg'
 import { withVersion } from '../harness/alternatives.mjs'
-import { now, sleep } from '../harness/figures.mjs'
+import { sleep } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
@@ -12,8 +12,10 @@ import { stores } from '../servers/stores.mjs'
 import { contenders, REPLICAS } from './contenders.mjs'
 
 /** The replicas get this long to load their code and elect a leader. */
-const SETTLE_MS = 3000
+const SETTLE_MS = 5000
 const PATIENCE_MS = 90_000
+const CONNECTIONS = `SELECT FROM pg_stat_activity
+  WHERE backend_type = 'client backend' AND pid <> pg_backend_pid() AND application_name <> 'operator'`
 
 const section = openSection('schedules', ['postgres', 'redis'])
 const count = section.quick ? 1000 : 10_000
@@ -36,7 +38,6 @@ async function measure(name) {
       )
     const [operator, ...replicas] = workers
     await operator.ask('register')
-    await client.query('ANALYZE')
     return { scheduler: name, ...(await runAll(operator, replicas, client)) }
   } finally {
     await client?.end()
@@ -51,16 +52,27 @@ async function runAll(operator, replicas, client) {
   const countOf = async (what) =>
     Number((await client.query(`SELECT count(${what}) FROM syncs`)).rows[0].count)
   await askAll('prepare')
-  await sleep(SETTLE_MS)
+  // Like every tick, this one falls on a full second.
+  const atMs = Math.ceil((Date.now() + SETTLE_MS) / 1000) * 1000
+  await operator.ask('makeDue', { atMs })
+  await client.query('ANALYZE')
+  await sleep(atMs - 100 - Date.now())
   const cpuBeforeMs = await cpuMs()
-  const startMs = now()
-  await Promise.all([operator.ask('start'), askAll('begin')])
-  await until(() => sleep(80).then(async () => (await countOf('*')) >= count), 'all customers', PATIENCE_MS)
-  const elapsedMs = now() - startMs
+  await sleep(atMs - Date.now())
+  await askAll('begin')
+  let connections = 0
+  const haveAllRun = async () => {
+    await sleep(80)
+    connections = Math.max(connections, (await client.query(CONNECTIONS)).rowCount)
+    return (await countOf('*')) >= count
+  }
+  await until(haveAllRun, 'all customers', PATIENCE_MS)
+  const elapsedMs = Date.now() - atMs
   if ((await countOf('DISTINCT customer')) !== count) throw new Error('a customer was synced twice')
   const peaks = (await askAll('peak')).toSorted((a, b) => b - a)
   return {
     'until all have run': duration(elapsedMs),
+    'connections to PostgreSQL': integer(connections),
     'CPU of all replicas': duration((await cpuMs()) - cpuBeforeMs),
     'peak memory of each replica': `${peaks.map((bytes) => integer(bytes / 2 ** 20)).join(', ')} MiB`,
   }
