@@ -4,24 +4,22 @@ import { postgresGuard } from 'mandate/fencing'
 import { createJobs, nextTick } from 'mandate/jobs'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
+import { dueCustomers, endDelays, hasRetriesDue, markDone, markFailed, troubles } from './customers.js'
 import { download, store } from './sync.js'
 
 const AT_ONCE = 30 // in total, because only the leader syncs
+const READ_AHEAD = 10 * AT_ONCE
 const DOWNLOAD_MAX_MS = 120_000
 const POLL_MS = 1000
 
-const DUE = `SELECT id, cron, timezone, next_run_at FROM customers
-  WHERE due_at <= now() AND id <> ALL($1) ORDER BY due_at LIMIT $2`
-// These two do not match a row whose schedule was edited during the sync, so the edit wins.
-const DONE = `UPDATE customers SET next_run_at = $3, retry_at = NULL, failures = 0, error = NULL
-  WHERE id = $1 AND next_run_at = $2`
-const FAILED = `UPDATE customers SET failures = failures + 1, error = $3,
-  retry_at = now() + interval '5 s' * 2 ^ least(failures, 9) * (1 + random() / 2) WHERE id = $1 AND next_run_at = $2`
-const TROUBLED = `SELECT id, coalesce(error, 'late') AS why, count(*) OVER () FROM customers
-  WHERE failures >= 2 OR due_at < now() - interval '5 min' ORDER BY next_run_at LIMIT 3`
-
 const prefix = 'ops.mandate'
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL })
+const pool = new pg.Pool({
+  connectionString: process.env.DATABASE_URL,
+  max: AT_ONCE, // so that a sync does not wait for a connection
+  // Without these limits, one silent connection would stop the loop while its replica goes on leading.
+  connectionTimeoutMillis: 10_000,
+  query_timeout: 10_000,
+})
 const guard = postgresGuard({ elections: prefix, pool })
 const backend = postgres({ database: pool, prefix })
 const shutdown = shutdownSignal()
@@ -48,15 +46,21 @@ async function syncDueCustomers(leadership) {
     running.set(id, { stop, ended })
   }
 
-  // A former leader may still be committing a tick. After the first checked transaction it no longer can.
-  await guard.transaction(leadership, () => undefined)
+  // A former leader may still be committing a tick, but after the first checked transaction it no longer can. This
+  // leader may have been deployed to repair the customers that fail, so they are tried again at once.
+  await guard.transaction(leadership, (client) => endDelays(client, Date.now()))
   try {
     while (!signal.aborted) {
-      const free = AT_ONCE - places.size
-      const { rows } = await pool.query(DUE, [[...running.keys()], free])
-      if (leadership.isValid()) rows.forEach(start)
-      if (rows.length < free) await sleep(POLL_MS, undefined, { signal })
-      else if (places.size === AT_ONCE) await new Promise((resolve) => (onFreePlace = resolve))
+      const due = await dueCustomers(pool, [...running.keys()], READ_AHEAD)
+      const hasMore = due.length === READ_AHEAD
+      // Rows that have waited for longer may have been edited, so they are read again.
+      const staleAtMs = Date.now() + POLL_MS
+      while (due.length > 0 && Date.now() < staleAtMs && leadership.isValid() && !signal.aborted) {
+        if (places.size < AT_ONCE) start(due.shift())
+        else await new Promise((resolve) => (onFreePlace = resolve))
+      }
+      // Ticks fall on full seconds.
+      if (due.length === 0 && !hasMore) await sleep(POLL_MS - (Date.now() % POLL_MS), undefined, { signal })
     }
   } finally {
     // A deploy aborts only `signal`, so the syncs finish before the next leader starts.
@@ -65,7 +69,7 @@ async function syncDueCustomers(leadership) {
 }
 
 async function syncCustomer(customer, leadership, signal, freePlace) {
-  const { id, cron, timezone, next_run_at: tick } = customer
+  const { id, cron, timezone, tick } = customer
   try {
     // Counting from now skips any other ticks that were missed.
     const next = nextTick(cron, { timezone, after: Math.max(tick, Date.now()) })
@@ -73,28 +77,31 @@ async function syncCustomer(customer, leadership, signal, freePlace) {
     await guard.transaction(leadership, async (client) => {
       await store(client, customer, tick, data)
       freePlace() // the next customer need not wait for the commit
-      await client.query(DONE, [id, tick, next])
+      await markDone(client, customer, next)
     })
   } catch (error) {
     if (leadership.leaseSignal.aborted) return // the next leader runs this tick
     console.error(`customer ${id}:`, error)
-    // PostgreSQL cannot store the character 0.
-    const why = String(signal.reason ?? error)
-      .replaceAll('\0', '')
-      .slice(0, 200)
     await guard
-      .transaction(leadership, (client) => client.query(FAILED, [id, tick, why]))
+      .transaction(leadership, (client) => markFailed(client, customer, signal.reason ?? error))
       .catch(leadership.fail)
   }
 }
 
 // This job fails while any customer keeps failing or is late, so that `mandate status` names them.
 const shop = createJobs({ name: 'shop', backend, signal: shutdown })
-shop.every('customers', 30_000, async () => {
-  const { rows } = await pool.query(TROUBLED)
-  const names = rows.map(({ id, why }) => `${id} (${why})`).join(', ')
-  if (rows.length > 0) throw new Error(`${rows[0].count} failing or late, such as ${names}`)
+shop.every('customers', 30_000, async ({ attempt }) => {
+  if (attempt > 1) await retryCustomers()
+  const trouble = await troubles(pool)
+  if (trouble !== undefined) throw new Error(trouble)
 })
+
+// Serves `mandate job retry shop customers`, and gives the syncs ten seconds, so that the command shows their result.
+async function retryCustomers() {
+  const nowMs = Date.now()
+  await endDelays(pool, nowMs)
+  while (Date.now() < nowMs + 10_000 && (await hasRetriesDue(pool, nowMs))) await sleep(POLL_MS)
+}
 
 const election = createElection({ name: 'sync', backend })
 await election.lead(syncDueCustomers, { signal: shutdown })

@@ -2,8 +2,8 @@ CREATE TABLE customers (
   id text PRIMARY KEY,
   cron text NOT NULL,
   timezone text NOT NULL,
-  -- The tick that has not run yet, or NULL after the last one. It has milliseconds, so that it can equal a Date.
-  next_run_at timestamptz(3),
+  -- The tick that has not run yet, or NULL after the last one.
+  next_run_at timestamptz,
   retry_at timestamptz,
   due_at timestamptz GENERATED ALWAYS AS (coalesce(retry_at, next_run_at)) STORED,
   failures int NOT NULL DEFAULT 0,

@@ -24,6 +24,7 @@ interface Line {
   readonly dueMs: Record<Direction, number>
   /** The answer to a request on this connection is being lost. */
   losing: boolean
+  isSilent?: boolean
 }
 
 export class FaultProxy {
@@ -90,6 +91,11 @@ export class FaultProxy {
   /** Holds all data, including the ends of connections, without notice to either side, until `heal`. */
   blackHole(direction: Direction | 'both' = 'both'): void {
     for (const each of directions(direction)) this.#hole[each] = true
+  }
+
+  /** Drops all further data of the open connections for good, as a NAT that has forgotten them. New ones work. */
+  silenceOpen(): void {
+    for (const line of this.#lines) line.isSilent = true
   }
 
   /** Holds the first request that matches, and all later ones, until `heal`. */
@@ -227,6 +233,7 @@ export class FaultProxy {
   }
 
   #pass(line: Line, direction: Direction, run: () => void, piece?: Buffer): void {
+    if (line.isSilent === true) return
     if (this.#hole[direction]) {
       this.#held.push({ pass: () => this.#pass(line, direction, run, piece), piece })
       return

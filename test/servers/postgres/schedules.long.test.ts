@@ -28,21 +28,28 @@ function copyWithOddCustomers(): string {
   return folder
 }
 
-async function newShop(folder: string) {
+async function newShop(folder: string, timeType = 'timestamptz') {
   const server = await PostgresServer.start()
   const pool = new Pool({ connectionString: server.url }).on('error', () => undefined)
   onTestFinished(async () => {
     await pool.end()
     await server.close()
   })
-  await pool.query(readFileSync(join(example, 'schema.sql'), 'utf8'))
+  const schema = readFileSync(join(example, 'schema.sql'), 'utf8')
+  await pool.query(schema.replaceAll('_at timestamptz', `_at ${timeType}`))
+  const mandate = (...args: string[]) =>
+    new Promise<string>((done) => {
+      const all = [join(root, 'bin/mandate.js'), ...args, '--backend', `${server.url}?prefix=ops.mandate`]
+      execFile(process.execPath, all, (_, stdout, stderr) => done(stdout + stderr))
+    })
   const count = async (rows: string) => (await server.run(`SELECT FROM ${rows}`)).rowCount ?? 0
   return {
     server,
     pool,
     count,
     syncsOf: (pattern: string) => count(`syncs WHERE customer LIKE '${pattern}'`),
-    start: (url = server.url) => startReplicas(join(folder, 'main.js'), 1, { DATABASE_URL: url }).all[0]!,
+    start: (url = server.url) =>
+      startReplicas(join(folder, 'main.js'), 1, { DATABASE_URL: url, TZ: 'America/St_Johns' }).all[0]!,
     /** Adds customers whose tick is that long overdue. */
     addDue: (ids: readonly string[], { cron = FAR_AHEAD, overdue = '0 s' } = {}) =>
       pool.query(
@@ -50,11 +57,8 @@ async function newShop(folder: string) {
         [ids, cron, overdue],
       ),
     finish: (id: string) => writeFileSync(join(folder, id), ''),
-    status: () =>
-      new Promise<string>((done) => {
-        const args = [join(root, 'bin/mandate.js'), 'status', '--backend', `${server.url}?prefix=ops.mandate`]
-        execFile(process.execPath, args, (_, stdout, stderr) => done(stdout + stderr))
-      }),
+    mandate,
+    status: () => mandate('status'),
   }
 }
 
@@ -89,7 +93,8 @@ it('additions, edits and deletions take effect, and an invalid or ended schedule
 it('a slow customer holds up no other, a failing one backs off, and status names those in trouble', async () => {
   const { pool, syncsOf, start, addDue, finish, status } = await newShop(copyWithOddCustomers())
   await addDue(['slow'], { overdue: '1 hour' })
-  await addDue(['failing', ...numbered('c', 200)])
+  await addDue(numbered('c', 200), { overdue: '1 s' })
+  await addDue(['failing'])
   const replica = start()
   await eventually(() => syncsOf('c%')).toBe(200)
   expect(Math.max(...replica.lines().map((line) => Number(line.split(' ').at(-1))))).toBe(AT_ONCE)
@@ -105,6 +110,58 @@ it('a slow customer holds up no other, a failing one backs off, and status names
   await eventually(() => syncsOf('slow')).toBe(1)
   const { rows } = await pool.query(`SELECT next_run_at FROM customers WHERE id = 'slow'`)
   expect(rows).toEqual([{ next_run_at: next }])
+})
+
+it.each(['timestamptz', 'timestamp', 'timestamp(3)'])(
+  'a tick in a column of %s is synced once',
+  async (type) => {
+    const { pool, syncsOf, start } = await newShop(example, type)
+    // An ORM writes UTC into a column without a zone.
+    await pool.query(`INSERT INTO customers VALUES ('once', $1, 'UTC', '2020-01-01 12:00:00.123456+00')`, [
+      FAR_AHEAD,
+    ])
+    await saveSchedule(pool, { id: 'often', cron: '* * * * * *', timezone: 'UTC' })
+    start()
+    await eventually(() => syncsOf('often')).toBeGreaterThan(2)
+    const { rows } = await pool.query(`SELECT tick, extract(epoch FROM next_run_at)::float8 * 1000 AS next
+    FROM syncs JOIN customers ON id = customer WHERE id = 'once'`)
+    expect(rows).toEqual([{ tick: new Date('2020-01-01T12:00:00.123Z'), next: Date.UTC(2999, 0) }])
+  },
+)
+
+it('a repaired customer does not wait out its delay after a deploy, a retry or a save', async () => {
+  const { pool, syncsOf, start, addDue, status, mandate } = await newShop(example)
+  const addDelayed = async (id: string) => {
+    await addDue([id], { overdue: '-1 day' })
+    const delay = `next_run_at = now(), failures = 9, error = 'no', retry_at = now() + interval '1 hour'`
+    await pool.query(`UPDATE customers SET ${delay} WHERE id = $1`, [id])
+  }
+  await addDelayed('deployed')
+  start()
+  await eventually(() => syncsOf('deployed')).toBe(1)
+
+  await addDelayed('saved')
+  await saveSchedule(pool, { id: 'saved', cron: FAR_AHEAD, timezone: 'UTC' })
+  await eventually(() => syncsOf('saved')).toBe(1)
+
+  await addDelayed('retried')
+  await eventually(status).toMatch(/retried \(no\)[^]*mandate job retry shop customers/)
+  // The request lapses if the next check is due just then.
+  await eventually(() => mandate('job', 'retry', 'shop', 'customers')).toContain("job 'customers' succeeded")
+  expect(await syncsOf('retried')).toBe(1)
+})
+
+it("the syncs go on when the leader's open connections fall silent", async () => {
+  const { server, count, start, addDue } = await newShop(example)
+  const proxy = await FaultProxy.to(server.address)
+  onTestFinished(() => proxy.close())
+  await addDue(numbered('c', 5), { cron: '* * * * * *' })
+  start(server.url.replace(server.address, proxy.address))
+  await eventually(() => count('syncs')).toBeGreaterThan(9)
+  proxy.silenceOpen()
+  const silentAt = new Date(Date.now() + 2000).toISOString()
+  await eventually(() => count(`syncs WHERE tick > '${silentAt}' GROUP BY customer`)).toBe(5)
+  expect(await count('syncs GROUP BY customer, tick HAVING count(*) > 1')).toBe(0)
 })
 
 it('three deploys, a kill -9 and a restart of the database lose and double no tick', async () => {
