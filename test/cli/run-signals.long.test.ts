@@ -33,7 +33,12 @@ const CLEANUP = `trap 'rm -f lock' EXIT INT TERM\n${WORKER}`
 const FILES = {
   'package.json': JSON.stringify({
     license: 'MIT',
-    scripts: { start: WORKER, direct: `exec ${WORKER}`, cleanup: 'exec ./cleanup.sh' },
+    scripts: {
+      start: WORKER,
+      locked: `flock lock ${WORKER}`,
+      direct: `exec ${WORKER}`,
+      cleanup: 'exec ./cleanup.sh',
+    },
   }),
   Makefile: `work:\n\t${WORKER}\n`,
   'plain.sh': script(`${WORKER}\necho next`),
@@ -80,6 +85,7 @@ const TABLE: readonly Row[] = [
   ['npm start', FINISHES, DIES, INTERRUPTED],
   ['npm run direct', FINISHES, DIES, ECHOED],
   ['YARN start', FINISHES, DIES, INTERRUPTED],
+  ['YARN run locked', FINISHES, DIES, INTERRUPTED],
   // Yarn forwards the signal and exits at once, which looks just like `leave.sh`.
   ['YARN run direct', TWICE, DIES, INTERRUPTED],
   ['./leave.sh', AFTER_DELAY, DIES, INTERRUPTED],
@@ -141,7 +147,12 @@ async function afterSignal(run: Mandate, signal: NodeJS.Signals): Promise<void> 
   await Promise.race([run.ended, sleep(SETTLE_MS + (signal === 'SIGTERM' ? LATE_MS : 0))])
 }
 
-async function play(line: string, signal: NodeJS.Signals, context: TestContext): Promise<string> {
+async function play(
+  line: string,
+  signal: NodeJS.Signals,
+  expected: string,
+  context: TestContext,
+): Promise<string> {
   const { run, path, finish } = await start(line, context)
   const notes = (): readonly Note[] =>
     (existsSync(path('notes')) ? readFileSync(path('notes'), 'utf8') : '')
@@ -152,6 +163,11 @@ async function play(line: string, signal: NodeJS.Signals, context: TestContext):
   await waitFor(run, () => batch() === 'running')
   const sentAtMs = Date.now()
   await afterSignal(run, signal)
+  // On a busy machine, a signal that is expected may need longer.
+  const isPending = (): boolean =>
+    (!expected.startsWith('nothing') && notes().every((note) => note.signal === undefined)) ||
+    (!expected.includes('finishes') && batch() === 'running')
+  await waitFor(run, () => !isPending() || Date.now() - sentAtMs > 3 * LATE_MS)
   finish()
   if (signal !== 'SIGHUP') await run.ended
   else await waitFor(run, () => batch() !== 'running' || run.events('resigned').length > 0)
@@ -171,7 +187,8 @@ const COLUMNS = Object.keys(SIGNALS) as (keyof typeof SIGNALS)[]
 function testRows(rows: readonly Row[]): void {
   for (const [index, column] of COLUMNS.entries()) {
     test.for(rows)(`${column}: %s`, async ([line, ...cells], context) => {
-      const [expected = '', seen] = [cells[index], await play(line, SIGNALS[column], context)]
+      const expected = cells[index] ?? ''
+      const seen = await play(line, SIGNALS[column], expected, context)
       expect(expected.includes('+') ? seen.replace(/^(\w+)(, \1)*/, '$1+') : seen).toBe(expected)
     })
   }

@@ -112,9 +112,9 @@ export class StopSignals {
     this.#signalOthersLate()
     const signal = this.#heldBack
     if (signal === undefined) return
-    // A command that has handled the signal may have passed it on, as Yarn does, but a shell in between has not.
+    // A command that has handled the signal may have passed it on, as Yarn does, but a wrapper in between has not.
     const isDue = exitCode === exitCodeOfSignal(signal) || this.#isOverdue
-    this.#send(signal, isDue ? 'orphans' : 'orphans-of-shells')
+    this.#send(signal, isDue ? 'orphans' : 'orphans-of-wrappers')
   }
 
   /** Processes that are still waiting for their signal must get it before the new end. */

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isLiveMember, isStillRunning, signalEach, signalGroup, type Member } from './process-group.ts'
-import { ignores, isShell, type ProcessFacts } from './process-search.ts'
+import { diesOf, ignores, isShell, type ProcessFacts } from './process-search.ts'
 import { isLeftToUs, isTimeout } from './process-timeouts.ts'
 import { lastPid, type ProcessTree } from './process-tree.ts'
 
@@ -22,8 +22,8 @@ export class TreeSignals {
   #stoppedTimeouts: readonly number[] = []
   /** The pids that were signalled one by one, in a stop that has not reached the whole group yet. */
   readonly #asked = new Set<number>()
-  /** The pids of the processes whose parent was a shell other than the command when the stop began. */
-  #behindShells: readonly number[] = []
+  /** The pids of the processes that were behind a wrapper when the stop began. See `StopReach`. */
+  #behindWrappers: readonly number[] = []
   #isGroupStopped = false
 
   /** After each step of a stop, `onSpared` gets the processes that have still not had the signal from here. */
@@ -76,12 +76,16 @@ export class TreeSignals {
 
   /** Begins a stop with the command alone. */
   async stopCommand(signal: NodeJS.Signals): Promise<void> {
-    // Once a shell has died of the signal, nothing shows whose children its orphans were.
+    // Once a wrapper has died of the signal, nothing shows whose children its orphans were.
     const members = await this.#tree.children()
     if (this.#isGroupStopped || this.#tree.isOver) return
+    const wrappers = members.filter(
+      (each) => each.pid !== this.#pgid && (isShell(each) || diesOf(each.pid, signal)),
+    )
+    this.#behindWrappers = members
+      .filter((each) => parentOf(each, wrappers) !== undefined)
+      .map(({ pid }) => pid)
     this.#ask([this.#pgid], signal)
-    const shells = members.filter((each) => each.pid !== this.#pgid && isShell(each))
-    this.#behindShells = members.filter((each) => parentOf(each, shells) !== undefined).map(({ pid }) => pid)
     this.#reportSpared(members)
   }
 
@@ -89,8 +93,8 @@ export class TreeSignals {
    * Signals each member of the group once its parent has ended. So the signal passes through any number of wrappers,
    * as from npm through a shell to the worker, and spares the children of the first process that handles it.
    */
-  async stopOrphans(signal: NodeJS.Signals, which: 'all' | 'of-shells'): Promise<void> {
-    const isDue = ({ pid }: Member): boolean => which === 'all' || this.#behindShells.includes(pid)
+  async stopOrphans(signal: NodeJS.Signals, which: 'all' | 'of-wrappers'): Promise<void> {
+    const isDue = ({ pid }: Member): boolean => which === 'all' || this.#behindWrappers.includes(pid)
     for (;;) {
       const members = await this.#tree.children()
       const orphans = members.filter((each) => parentOf(each, members) === undefined)
