@@ -46,7 +46,9 @@ describe.each(['time', 'token'])('in %s mode', { concurrent: true }, (mode) => {
   ] as const)(
     'the command gets the descriptors `%s`, and none of Node.js',
     async ([redirections, script], { stage }) => {
-      const command = ['bash', '-c', `ls /proc/self/fd\n${script}`]
+      // Some builds of OpenSSL leak a higher one.
+      const listing = 'for n in {3..17}; do [ ! -e /proc/self/fd/$n ] || echo $n; done'
+      const command = ['bash', '-c', `${listing}\n${script}`]
       const through = ['bash', '-c', `: >file; "$@" ${redirections}`, 'bash']
       const [file = '', ...args] = [...through, ...command]
       const alone = await promisify(execFile)(file, args, { cwd: stage.folder })
