@@ -56,7 +56,7 @@ export class BackendShares {
   async leave(): Promise<void> {
     const session = this.#session
     this.#session = undefined
-    if (session !== undefined) await this.#settle(session.leave({}))
+    if (session !== undefined) await this.#settle(session.leave({ signal: this.#settings.closeLimit.signal }))
     if (this.#observer !== undefined) await this.#settle(this.#observer.leave())
     if (session === undefined) await this.#settings.backend.settled?.()
   }

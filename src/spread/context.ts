@@ -3,6 +3,7 @@ import { spreadElectionName } from '../contract/spread-names.ts'
 import type { SpreadPart } from '../contract/spread-names.ts'
 import { createElection } from '../election/election.ts'
 import type { Election } from '../election/election.ts'
+import { CLOSE_LIMIT, type OwnElectionOptions } from '../election/options.ts'
 import type { Drain } from '../seams/drain.ts'
 import { overdueTurn } from '../system/event-loop.ts'
 import type { KeySet } from './key-set.ts'
@@ -31,23 +32,21 @@ export interface ReplicaContext {
 
 /** Creates one of the spread's elections. They all share one session, because they have the same candidate and lease. */
 export function electionOf(
-  { name, backend, exclusivity, leaseMs, releaseOnExit, candidateId }: SpreadSettings,
+  { name, backend, exclusivity, leaseMs, releaseOnExit, candidateId, closeLimit }: SpreadSettings,
   part: SpreadPart,
   metadata: Metadata = {},
   drain?: Drain,
 ): Election {
   const candidate = { id: candidateId, metadata }
-  return createElection(
-    {
-      name: spreadElectionName(name, part),
-      backend,
-      exclusivity,
-      leaseMs,
-      releaseOnExit,
-      candidate,
-      logger: false,
-    },
-    drain,
-    overdueTurn,
-  )
+  const options: OwnElectionOptions = {
+    name: spreadElectionName(name, part),
+    backend,
+    exclusivity,
+    leaseMs,
+    releaseOnExit,
+    candidate,
+    logger: false,
+    [CLOSE_LIMIT]: closeLimit,
+  }
+  return createElection(options, drain, overdueTurn)
 }

@@ -1,4 +1,6 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
+import { createElection as createRealElection } from '../../index.ts'
 import { ScriptedArbiter, settle } from '../../../test/support/scripted-arbiter.ts'
 import { memory, memorySpace } from '../../backends/memory.ts'
 import { MandateError } from '../../errors.ts'
@@ -129,3 +131,19 @@ describe('tryLead()', () => {
     expect(arbiter.observers).toEqual([])
   })
 })
+
+it.each(['tryLead', 'tryCampaign'] as const)(
+  'a loop of %s() lets the work of its own process finish',
+  async (call) => {
+    const lock = createRealElection({ name: 'lock', backend: memory(), logger: false })
+    let hasFinished = false
+    const holding = lock.tryLead(() => sleep(5).then(() => (hasFinished = true)))
+    const deadline = performance.now() + 3000
+    // oxlint-disable-next-line no-unmodified-loop-condition -- the work sets it
+    while (!hasFinished && performance.now() < deadline)
+      await (call === 'tryLead' ? lock.tryLead(() => 0) : lock.tryCampaign())
+    expect(hasFinished).toBe(true)
+    await holding
+    await lock.close()
+  },
+)

@@ -187,15 +187,18 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
   }
 
   /** Prepares for the user's work, for which `close()` of each of the `owners` waits. The caller runs it and ends it. */
-  beginWork(owners: readonly object[], onUncaught?: () => void): UserWork {
-    return (this[notice].work = new UserWork({
+  beginWork(owners: readonly object[], onBlamed?: () => void): UserWork {
+    const work: UserWork = new UserWork({
       owners,
       leaseMs: this.#win.settings.leaseMs,
-      onUncaught: () => {
-        this.workStop.noteUncaught()
-        onUncaught?.()
+      clock: this.#win.settings.env.clock,
+      title: () => `work of election '${this.electionName}'`,
+      onBlamed: () => {
+        this.workStop.review(work)
+        onBlamed?.()
       },
-    }))
+    })
+    return (this[notice].work = work)
   }
 
   /** How long no successor can start, in ms. Unlike `remainingMs()`, it does not drop to 0 while the work stops. */
@@ -318,8 +321,9 @@ export abstract class HeldLeadershipBase implements LeadershipBase, Dependent {
     this.#enter('stopping', { reason, cause })
   }
 
-  expire(): void {
-    this.#loseLease('expired', { reason: 'expired' })
+  /** Nothing keeps a successor out any longer, because the deadline has passed or the process is exiting. */
+  expire(reason: LossReason = 'expired'): void {
+    this.#loseLease('expired', { reason })
   }
 
   /** The lease may also be lost while the work stops, which turns a planned stop into an unplanned one. */

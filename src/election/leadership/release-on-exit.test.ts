@@ -2,6 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { ScriptedArbiter } from '../../../test/support/scripted-arbiter.ts'
 import { createElection } from '../election.ts'
 import type { ElectionOptions } from '../options.ts'
+import type { Leadership } from './leadership.ts'
 
 function exit(): void {
   for (const listener of process.listeners('exit')) if (listener.name === 'releaseAll') listener(0)
@@ -33,6 +34,14 @@ it('aborts all leaderships before it releases their session, and ignores a failu
   await clock.advanceAsync(1)
   exit()
   expect(validAtRelease).toHaveLength(2)
+})
+
+it('aborts leaseSignal before the release, although the work has not stopped', async () => {
+  const atRelease: boolean[] = []
+  const leadership: Leadership = await stage(() => atRelease.push(leadership.leaseSignal.aborted)).lead('a')
+  exit()
+  expect(atRelease).toEqual([true])
+  expect(leadership.leaseSignal.reason).toMatchObject({ details: { reason: 'resigned' } })
 })
 
 it.each([

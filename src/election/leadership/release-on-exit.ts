@@ -36,8 +36,11 @@ function keep(session: Session): () => void {
 }
 
 function releaseAll(): void {
-  // Aborting also kills any child processes that were spawned with the signal.
-  for (const leadership of held.keys()) withoutChangingTheExit(() => leadership.end('resigned'))
+  // Aborting also kills any child processes that were spawned with `signal` or `leaseSignal`.
+  for (const leadership of held.keys()) {
+    withoutChangingTheExit(() => leadership.end('resigned'))
+    withoutChangingTheExit(() => leadership.expire('resigned'))
+  }
   for (const session of new Set(held.values()))
     if ((kept.get(session) ?? 0) === 0) withoutChangingTheExit(() => session.releaseAtExit?.())
 }

@@ -3,6 +3,7 @@ import { invalidOption } from '../../input/invalid-option.ts'
 import type { LeadershipOf } from '../leadership/advisory-leadership.ts'
 import { endlessWork } from './endless.ts'
 import type { LeadershipBase } from '../leadership/leadership-api.ts'
+import type { LeadOptions } from './lead.ts'
 import { isAbort, type AnyWork } from './run-work.ts'
 
 export interface StartOptions<G extends Guarantee = 'linearizable'> {
@@ -10,14 +11,21 @@ export interface StartOptions<G extends Guarantee = 'linearizable'> {
   readonly signal?: AbortSignal | undefined
   /**
    * Called each time this candidate is elected. Unless it is `endless`, the leadership continues after it returns. If it
-   * throws or rejects, the error is reported, and the candidate resigns and campaigns again after a back-off.
+   * throws or rejects, the candidate resigns, calls `onError`, and campaigns again after a back-off.
    */
   readonly onElected?: ((leadership: LeadershipOf<G>) => unknown) | undefined
   /**
    * Called once for each `onElected`, as soon as that leadership ends, also on `close()`. It does not wait for a promise
-   * from `onElected`, so that it can stop what that promise is waiting for.
+   * from `onElected`, so that it can stop what that promise is waiting for. `close()` waits for it, so it must not
+   * await a shutdown that began elsewhere and is waiting for `close()`.
    */
   readonly onLost?: ((reason: LossReason) => unknown) | undefined
+  /**
+   * Called when `onElected` has failed, with the number of failures in a row. It runs outside the work and after the
+   * release, so it may await `close()` or the shutdown of your application. `stop` ends the campaign.
+   * @default the error is reported as a background failure, and the candidate campaigns again
+   */
+  readonly onError?: LeadOptions['onError']
   /**
    * How long a release waits for the promises of both callbacks, in ms.
    * @default no limit in a planned stop, such as `close()`, and otherwise one lease
@@ -50,9 +58,8 @@ export function workOf<G extends Guarantee>(
     env.report({ during: `${callback} of election '${leadership.electionName}'`, error, fromCallback: true })
   }
   return async (leadership) => {
-    // `onElected` may still be pending, in which case the stack does not lead from `onLost` to the work.
     const ending = leadership.lost
-      .then((reason) => leadership.userWork?.runPart(() => onLost?.(reason)))
+      .then((reason) => onLost?.(reason))
       .catch((error: unknown) => report('onLost', leadership, error))
     try {
       await elected?.(leadership as unknown as LeadershipOf<G>)

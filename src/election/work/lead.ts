@@ -22,7 +22,7 @@ import { pauseAtMost } from '../../waiting/pause.ts'
 import type { ElectionSettings } from '../options.ts'
 import { leadOnce, type LeadResult, type WorkPlan } from './run-work.ts'
 import { checkDrainMs } from './stop-rule.ts'
-import { afterRun, NO_RETRIES, retryDelayMs, saysStop, type Verdict } from './work-retries.ts'
+import { afterRun, NO_RETRIES, retryDelayMs, saysStop, type ErrorAnswer } from './work-retries.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
 import { invalidOption } from '../../input/invalid-option.ts'
 
@@ -44,11 +44,11 @@ export interface LeadOptions {
   /**
    * Decides what follows after `work` has thrown, or has blocked the event loop past its lease and then ended without
    * noticing the loss (LEADERSHIP_LOST). `attempt` counts the failures in a row, however far apart, unless the work is
-   * `endless`. `stop` rejects with the error.
+   * `endless`. `stop` rejects with the error. It runs outside the work and after the release, so it may await `close()`.
    * @default 'retry', after a random delay that doubles from 1 s to 30 s, and starts afresh after a run of a minute; the
    * error is reported as a background failure
    */
-  readonly onError?: ((error: unknown, attempt: number) => Verdict | PromiseLike<Verdict>) | undefined
+  readonly onError?: ((error: unknown, attempt: number) => ErrorAnswer) | undefined
   /**
    * How long aborted work may take to stop, in ms. After that the leadership is released although the work still runs,
    * which is reported as a background failure. From then on only a guard that checks the token stops the work.

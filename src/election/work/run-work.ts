@@ -74,6 +74,7 @@ export async function leadOnce<T>(
     return { is: reason === 'resigned' || reason === 'transferred' ? 'resigned' : 'lost' }
   } finally {
     plan.stop.removeEventListener('abort', stop)
+    leadership.userWork?.stopped()
     drained()
     await leadership.release()
     leadership.userWork?.end()

@@ -1,6 +1,6 @@
 /**
- * How long aborted work is waited for. Elections, spreads and `mandate run` follow this rule, and so do jobs, with the
- * differences that `jobs/loop/attempt.ts` names.
+ * How long aborted work is waited for. Elections and spreads follow this rule, and so do jobs, with the differences that
+ * `jobs/loop/attempt.ts` names. `mandate run` follows it in planned stops, but kills its command after `--grace` in others.
  *
  * A successor starts as soon as the election is released, so a limit on the wait lets it run beside work that has not
  * stopped. A planned stop therefore has no limit: the lease is still renewed, and nothing is wrong but the delay. In an
@@ -11,8 +11,8 @@ import { invalidOption } from '../../input/invalid-option.ts'
 
 /**
  * Why work is stopped. `planned` covers `close()`, a signal, a resignation, a transfer, a drain and a key that moves.
- * `unplanned` covers a lost lease, a failing health check, `fail()`, an uncaught exception, and a job's timeout or
- * cancellation. `forced` is `mandate resign --force`.
+ * `unplanned` covers a lost lease, a failing health check, `fail()`, an uncaught exception that is blamed on the work
+ * (`waiting/inside-work.ts`), and a job's timeout or cancellation. `forced` is `mandate resign --force`.
  */
 export type StopKind = 'planned' | 'unplanned' | 'forced'
 
@@ -29,12 +29,6 @@ export interface StopTimes {
   /** When the wait ends although the work still runs. */
   readonly limitMs: number
 }
-
-/**
- * A stop that begins within this time after an uncaught exception is unplanned. The exception may have come from a callback
- * that the work waits for, and its handler is about to close and exit. A program that carries on gets planned stops again.
- */
-export const UNCAUGHT_COUNTS_MS = 30_000
 
 /** The longest delay that a timer supports. */
 const DRAIN_MAX_MS = 2 ** 31 - 1

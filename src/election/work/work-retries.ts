@@ -21,6 +21,9 @@ export const STABLE_AFTER_MS = 60_000
 
 export type Verdict = 'retry' | 'stop'
 
+/** What `onError` returns. Without a verdict, the work is retried. */
+export type ErrorAnswer = Verdict | void | PromiseLike<Verdict | void>
+
 export interface Retries {
   /** What `onError` is told. 0 if the last run did not fail. */
   readonly attempt: number
@@ -62,7 +65,7 @@ export function retryDelayMs({ recent }: Retries, random: Random): number {
  * also ends when `stop` aborts.
  */
 export async function saysStop(
-  answer: Verdict | PromiseLike<Verdict> | undefined,
+  answer: ErrorAnswer,
   stop: AbortSignal,
   advise: (advice: string) => void,
 ): Promise<boolean> {

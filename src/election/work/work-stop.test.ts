@@ -2,9 +2,9 @@ import { describe, expect, it, vi } from 'vitest'
 import type { BackgroundFailure, Metadata } from '../../contract/backend.ts'
 import { testCluster } from '../../testing/test-cluster.ts'
 import { deferred } from '../../waiting/deferred.ts'
+import { UNCAUGHT_COUNTS_MS, UserWork } from '../../waiting/inside-work.ts'
 import type { ElectionSettings } from '../options.ts'
 import { stuckWorkOf } from '../reports/stuck-report.ts'
-import { UNCAUGHT_COUNTS_MS } from './stop-rule.ts'
 import { WorkStop, type WaitOptions } from './work-stop.ts'
 
 const LEASE_MS = 1000
@@ -99,27 +99,35 @@ describe('a wait', () => {
 })
 
 describe('an uncaught exception', () => {
-  it('limits a wait that has begun', async () => {
-    const { cluster, stop, wait, reports } = scene()
-    const { ended } = wait()
-    stop.noteUncaught()
+  function blamable({ cluster: { clock }, stop }: ReturnType<typeof scene>): UserWork {
+    const options = { owners: [], leaseMs: LEASE_MS, clock, title: () => 'work' }
+    const work: UserWork = new UserWork({ ...options, onBlamed: () => stop.review(work) })
+    return work
+  }
+
+  it('limits a wait that has begun, but only for the work that is blamed', async () => {
+    const all = scene()
+    const { cluster, wait, reports } = all
+    const work = blamable(all)
+    const { ended } = wait({ work })
+    wait({ work: blamable(all) })
+    work.blame()
     expect(await cluster.run(ended)).toMatchObject({ tookMs: LEASE_MS })
-    expect(reports).toEqual([])
-    const setTimer = vi.spyOn(cluster.clock, 'setTimer')
-    wait()
-    stop.noteUncaught()
-    expect(setTimer).toHaveBeenCalledOnce()
+    await cluster.advance(10 * LEASE_MS)
+    expect(reports).toHaveLength(1)
   })
 
   it('limits only the waits that begin soon after it', async () => {
-    const { cluster, stop, wait, reports } = scene()
+    const all = scene()
+    const { cluster, wait, reports } = all
+    const work = blamable(all)
     await cluster.advance(777)
-    expect(stop.followsUncaught).toBe(false)
-    stop.noteUncaught()
+    expect(work.followsUncaught()).toBe(false)
+    work.blame()
     await cluster.advance(UNCAUGHT_COUNTS_MS - 1)
-    const soon = wait()
+    const soon = wait({ work })
     await cluster.advance(1)
-    wait()
+    wait({ work })
     await cluster.advance(10 * LEASE_MS)
     expect(await soon.ended).toMatchObject({ tookMs: LEASE_MS })
     expect(reports).toHaveLength(1)
@@ -132,7 +140,7 @@ describe('stuck work', () => {
   it('is reported once after a lease, and published until it stops', async () => {
     const { cluster, stop, wait, reports, messages, published } = scene()
     const since = cluster.clock.wallMs()
-    const work = wait({ work: { holdsUpClose: false } })
+    const work = wait({ work: { holdsUpClose: false, followsUncaught: () => false } })
     await cluster.advance(LEASE_MS - 1)
     expect(reports).toEqual([])
     await cluster.advance(1)
@@ -171,10 +179,10 @@ describe('stuck work', () => {
   it('is asked whether it awaits a pending close(), in the log of its caller', async () => {
     const { cluster, wait, reports } = scene()
     const onStuck = vi.fn()
-    wait({ work: { holdsUpClose: true }, onStuck })
+    wait({ work: { holdsUpClose: true, followsUncaught: () => false }, onStuck })
     await cluster.advance(LEASE_MS)
     expect(String(onStuck.mock.calls)).toContain(
-      `${STUCK}close() is waiting for it: does the work await close()? To`,
+      `${STUCK}close() is waiting for it: does the work or onLost await a shutdown that began elsewhere? To`,
     )
     expect(reports).toEqual([])
   })

@@ -6,7 +6,7 @@ import type { Timer } from '../../seams/clock.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import type { UserWork } from '../../waiting/inside-work.ts'
 import type { ElectionSettings } from '../options.ts'
-import { moreUrgent, stopTimes, UNCAUGHT_COUNTS_MS, type StopKind } from './stop-rule.ts'
+import { moreUrgent, stopTimes, type StopKind } from './stop-rule.ts'
 import { encodeStuckWork, forceCommand, type StuckWork } from '../reports/stuck-report.ts'
 
 export interface WaitOptions {
@@ -16,8 +16,8 @@ export interface WaitOptions {
   readonly kind?: StopKind | undefined
   /** The key whose work this is, in a spread. */
   readonly key?: string | undefined
-  /** The work, if it is a function of the user's, which might be awaiting `close()`. */
-  readonly work?: Pick<UserWork, 'holdsUpClose'> | undefined
+  /** The work, if it is a function of the user's, which may be awaiting `close()` or have had an uncaught exception. */
+  readonly work?: Pick<UserWork, 'holdsUpClose' | 'followsUncaught'> | undefined
   /** Logs that the work is stuck. @default a background failure */
   readonly onStuck?: ((error: MandateError<'TIMEOUT'>) => void) | undefined
 }
@@ -52,7 +52,6 @@ export class WorkStop {
   /** The reports of the waits whose work is stuck, oldest first. */
   readonly #stuck = new Map<Wait, StuckWork>()
   #kind: StopKind = 'planned'
-  #uncaughtAtMs = -Infinity
   #published: StuckWork | undefined
   #isPublishing = false
 
@@ -66,11 +65,6 @@ export class WorkStop {
     return this.#kind
   }
 
-  /** Whether a stop that began now would be unplanned because of an uncaught exception. */
-  get followsUncaught(): boolean {
-    return this.#followsUncaught(this.#nowMs)
-  }
-
   /** Adds a cause of the stop, which limits all waits, including those that have begun. */
   hurry(kind: StopKind): void {
     this.#kind = moreUrgent(this.#kind, kind)
@@ -78,12 +72,9 @@ export class WorkStop {
     this.onHurry?.()
   }
 
-  /** The process has had an uncaught exception, which limits the waits that have begun, and those that begin soon. */
-  noteUncaught(): void {
-    const areLimited = this.followsUncaught
-    this.#uncaughtAtMs = this.#nowMs
-    // Each key of a slot reports the same exception.
-    if (!areLimited) for (const wait of this.#waits) this.#setTimer(wait)
+  /** An uncaught exception was blamed on `work`, which limits the waits for it that have begun. */
+  review(work: WaitOptions['work']): void {
+    for (const wait of this.#waits) if (wait.options.work === work) this.#setTimer(wait)
   }
 
   /**
@@ -104,15 +95,11 @@ export class WorkStop {
     return this.#settings.env.clock.monotonicMs()
   }
 
-  #followsUncaught(startMs: number): boolean {
-    return startMs - this.#uncaughtAtMs < UNCAUGHT_COUNTS_MS
-  }
-
   /** Sets the timer for what comes next, which is either the report or the limit. */
   #setTimer(wait: Wait): void {
     const { leaseMs, env } = this.#settings
-    const { drainMs, kind = 'planned' } = wait.options
-    const own = this.#followsUncaught(wait.startMs) ? moreUrgent(kind, 'unplanned') : kind
+    const { drainMs, kind = 'planned', work } = wait.options
+    const own = work?.followsUncaught(wait.startMs) === true ? moreUrgent(kind, 'unplanned') : kind
     const { stuckAfterMs, limitMs } = stopTimes(moreUrgent(this.#kind, own), { leaseMs, drainMs })
     const after = (ms: number, act: () => void): Timer =>
       env.clock.setTimer(Math.max(0, wait.startMs + ms - this.#nowMs), act)
@@ -142,7 +129,9 @@ export class WorkStop {
     const { key, work, onStuck } = wait.options
     const canForce = backend.capabilities.operatorRequests === true
     const question =
-      work?.holdsUpClose === true ? 'close() is waiting for it: does the work await close()? ' : ''
+      work?.holdsUpClose === true
+        ? 'close() is waiting for it: does the work or onLost await a shutdown that began elsewhere? '
+        : ''
     const remedy = canForce
       ? `run \`${forceCommand(name, this.#holder.token)}\``
       : `restart the replica '${candidateId}'`
