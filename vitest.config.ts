@@ -74,7 +74,10 @@ export default defineConfig({
           exclude: [
             '**/node_modules/**',
             ...absent.map((name) => `test/servers/${name}/**`),
-            ...(['postgres', 'redis'].some((name) => absent.includes(name)) ? ['test/upgrade/**'] : []),
+            ...(absent.includes('pgbouncer') ? ['test/servers/postgres/ordinary-setups.long.test.ts'] : []),
+            ...(['postgres', 'pgbouncer', 'redis'].some((name) => absent.includes(name))
+              ? ['test/upgrade/**']
+              : []),
           ],
         },
       },

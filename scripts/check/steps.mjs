@@ -89,7 +89,11 @@ const firstSeed = String(Math.floor(Math.random() * 1e9))
 /** The programs that test/cli/run-signals.long.test.ts starts under `mandate run`. */
 const WRAPPERS = ['gunicorn', 'make', 'python3', 'sudo', 'time']
 
-const FOR_UPGRADES = { servers: ['postgres', 'redis'], packages: ['postgresql'], needsHistory: true }
+const FOR_UPGRADES = {
+  servers: ['postgres', 'pgbouncer', 'redis'],
+  packages: ['postgresql'],
+  needsHistory: true,
+}
 
 /** What every push has to pass. @type {readonly Step[]} */
 export const pushSteps = [

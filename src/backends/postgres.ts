@@ -33,7 +33,7 @@ export interface PostgresOptions extends DatabaseOptions {
   /**
    * The prefix of the table names, which may begin with a schema: `ops.mandate`, `pr-123.mandate`, or in double quotes
    * any other. A missing schema is created. Without one, the backend keeps to the schema in which its `search_path`
-   * first finds the tables.
+   * first finds the tables, and refuses to start with INVALID_OPTIONS if another schema could be meant.
    * @default 'mandate'
    */
   readonly prefix?: string | undefined

@@ -8,19 +8,24 @@ import { programOf, requiredServer } from './required-server.ts'
 
 export class PgBouncer extends LoneServer {
   /** `mode`: how long a client keeps a connection of the server. Resolves when it works. `close` it in any case. */
-  static async before(server: string, mode: 'transaction' | 'session'): Promise<PgBouncer> {
+  static async before(
+    server: string,
+    mode: 'transaction' | 'session',
+    { user = 'mandate', settings: more = '' } = {},
+  ): Promise<PgBouncer> {
     const found = requiredServer('pgbouncer')
     const folder = newFolder('pgbouncer')
     const [port = 0] = await freePorts(1)
     const [host, serverPort] = server.split(':')
     const settings = `[databases]
-postgres = host=${host} port=${serverPort} user=mandate
+* = host=${host} port=${serverPort} user=${user}
 [pgbouncer]
 listen_addr = 127.0.0.1
 listen_port = ${port}
 unix_socket_dir =
 auth_type = any
 pool_mode = ${mode}
+${more}
 `
     writeFileSync(join(folder, 'pgbouncer.ini'), settings)
     const { libraries } = found.programs

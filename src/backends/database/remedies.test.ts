@@ -8,7 +8,7 @@ import { remedyFor as postgresRemedy } from '../postgres/schema.ts'
 import { sqlFailure } from './sql-failure.ts'
 
 it.each([
-  ['42501', POSTGRES, postgresRemedy(new TableLocation('pr-123.mandate')), { role: 'app', schema: 'public' }],
+  ['42501', POSTGRES, postgresRemedy(new TableLocation('pr-123.mandate')), { role: 'app' }],
   ['ER_TABLEACCESS_DENIED_ERROR', MYSQL, mysqlRemedy('ops.mandate'), { account: 'app@10.0.0.1' }],
 ])('the SQL that is offered after %s survives redaction', (code, server, remedy, user) => {
   const refusal = Object.assign(new Error('permission denied'), { code })

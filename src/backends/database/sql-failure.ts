@@ -76,6 +76,8 @@ export function sqlFailure(
     return failure('FORBIDDEN', `${reason}: ${ROW_SECURITY_FIX}`, { reason })
   if (is('rights') || is('missing')) {
     const rights = `grant SELECT, INSERT, UPDATE and DELETE on the tables${otherRights} to the user of this process`
+    if (schema.length === 0)
+      return failure('FORBIDDEN', `${reason}. Let an administrator ${rights}`, { reason })
     const rest = schema.some((statement) => statement.startsWith('GRANT')) ? '' : `, and ${rights}`
     const message = `${reason}. Let an administrator ${RUN_THIS}${rest}:\n${schema.join(';\n')};`
     return failure('FORBIDDEN', message, { reason })

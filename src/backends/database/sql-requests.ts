@@ -27,7 +27,7 @@ export interface SqlRequestsOptions extends TableEnv {
 export interface SqlRemedy {
   /** A query for one row that identifies the user. */
   readonly whoAmI: string
-  /** Creates the tables, and grants access to them if `user` or the error says to whom. */
+  /** Creates the tables, and grants access to them if `user` or the error says to whom. Empty if no SQL is safe. */
   statements(user: Row | undefined, error: unknown): readonly string[]
 }
 
@@ -37,6 +37,8 @@ export interface SqlCall extends Call {
    * failing for a lease, the connection is replaced.
    */
   readonly requiredFor?: string | undefined
+  /** Recognizes an answer that counts as a failure for `requiredFor`, although it is returned. */
+  readonly isUseless?: (rows: readonly Row[]) => boolean
   /** Prepares the statement if the connection can. */
   readonly prepare?: boolean
 }
@@ -61,7 +63,7 @@ export class SqlRequests {
   async ask(
     text: string,
     values: readonly unknown[],
-    { signal, requiredFor, prepare = false }: SqlCall,
+    { signal, requiredFor, isUseless, prepare = false }: SqlCall,
   ): Promise<readonly Row[]> {
     const { link, server, remedy, suspect } = this.#options
     const send = async (connection: SqlConnection, abandon: () => void): Promise<readonly Row[]> => {
@@ -69,7 +71,9 @@ export class SqlRequests {
         const rows = await (prepare && connection.queryPrepared
           ? connection.queryPrepared(text, values)
           : connection.query(text, values))
-        if (requiredFor !== undefined) this.#failingSinceMs.delete(requiredFor)
+        if (isUseless?.(rows) === true) {
+          if (this.#hasFailedForALease(requiredFor)) abandon()
+        } else if (requiredFor !== undefined) this.#failingSinceMs.delete(requiredFor)
         return rows
       } catch (error) {
         if (server.codes.rights.test(codeOf(error)))

@@ -7,6 +7,7 @@ import type { SqlConnection } from '../database/sql-requests.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import { isUnsupported, type ConnectionSource, type ListeningConnection } from './clients.ts'
 import { withLockTimeout } from './lock-timeout.ts'
+import type { Login } from './survey.ts'
 
 /** For each wait of the probe, unless the server is far away. Behind a pooler, both waits delay the start. */
 const PROBE_MAX_MS = 1250
@@ -30,6 +31,8 @@ export class PostgresLink {
   /** The sessions whose locks the connection holds. A new connection takes them again. */
   readonly locked = new Set<string>()
   isListenRefused = false
+  /** Of the latest connection. */
+  login: Login = {}
   readonly #options: PostgresLinkOptions
   readonly #link: Link<SqlConnection>
   #notifications: Notifications = 'untested'
@@ -76,6 +79,7 @@ export class PostgresLink {
     const startMs = env.clock.monotonicMs()
     const connection = await source.connect(channel, { onNotification, lost, signal: o.signal })
     const loginMs = env.clock.monotonicMs() - startMs
+    this.login = connection
     this.isListenRefused = connection.isListenRefused === true
     if (this.isListenRefused) this.#notifications = 'blocked'
     if (this.#notifications === 'untested')

@@ -1,11 +1,12 @@
-/** Setups that people have, and that no refusal may hit. Each has a database of its own. */
+/** Setups that people have, each with a database of its own. No refusal may hit these, unlike some in `deploys.ts`. */
 import { Pool } from 'pg'
 import postgresJs from 'postgres'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { postgres, postgresSchema, type PostgresOptions } from '../../../src/backends/postgres.ts'
 import { postgresFacts } from '../../../src/backends/postgres/facts.ts'
 import { createElection } from '../../../src/election/election.ts'
 import { PostgresServer } from '../postgres.ts'
+import { CHECKOUT, testDeploys } from './deploys.ts'
 
 let server: PostgresServer
 let databases = 0
@@ -76,7 +77,6 @@ const SETUPS: readonly Setup[] = [
     setup: 'a schema for each tenant',
     sql: schemas('acme', 'globex', 'initech'),
     applications: (url) => ({
-      public: { database: url },
       acme: { database: `${url}?options=-c%20search_path%3Dacme` },
       globex: { database: poolOf(url, '-c search_path=globex') },
       initech: { database: postgresJsOf(`${url}?search_path=initech`) },
@@ -87,7 +87,7 @@ const SETUPS: readonly Setup[] = [
     sql: `${schemas('"pr-123"')} ${postgresSchema('public.mandate')} GRANT ALL ON ${TABLES.join()} TO app`,
     applications: (url) => ({
       public: { database: url },
-      'pr-123': { database: `${url}?options=-c%20search_path%3Dpr-123` },
+      'pr-123': { database: `${url}?options=-c%20search_path%3Dpr-123`, prefix: 'pr-123.mandate' },
       'PR-124': { database: url, prefix: 'PR-124.mandate' },
     }),
   },
@@ -124,6 +124,8 @@ it.each(SETUPS)('with $setup, each application has a leader in its own schema', 
   }
   expect(reports).toEqual([])
 })
+
+describe('a replica that starts beside another', () => testDeploys(async () => CHECKOUT))
 
 it("doctor does not object to a tenant's set of tables", async () => {
   await server.run(

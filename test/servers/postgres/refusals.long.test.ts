@@ -131,7 +131,7 @@ describe('a search_path that changes', () => {
     await server.run(postgresSchema('late'))
     const { backend, move } = sharedSession('late')
     await move()
-    await expect(leadOnce(backend)).rejects.toThrow("give all processes prefix: 'public.late'")
+    await expect(leadOnce(backend)).rejects.toThrow("in public, pass prefix: 'public.late'")
   })
 
   it('leaves no second set behind tables that were moved', async () => {
@@ -139,7 +139,7 @@ describe('a search_path that changes', () => {
     await leadOnce(backend)
     for (const table of tablesOf('moved').split(', '))
       await server.run(`ALTER TABLE ${table} SET SCHEMA worker`)
-    await expect(leadOnce(backend)).rejects.toThrow("give all processes prefix: 'worker.moved'")
+    await expect(leadOnce(backend)).rejects.toThrow("in worker, pass prefix: 'worker.moved'")
   })
 })
 
@@ -148,7 +148,7 @@ describe('tables that only the search_path separates', () => {
     await leadOnce(backendOf('worker', 'twice'))
     await expect(leadOnce(backendOf('owner', 'twice'))).rejects.toMatchObject({
       code: 'INVALID_OPTIONS',
-      message: expect.stringMatching(/prefix: 'public\.twice'.*prefix: 'worker\.twice'/),
+      message: expect.stringMatching(/prefix: 'worker\.twice'.*prefix: 'public\.twice'/),
     })
     await expect(leadOnce(backendOf('owner', 'public.twice'))).resolves.toBe('led')
   })
@@ -158,7 +158,7 @@ describe('tables that only the search_path separates', () => {
       `CREATE ROLE "${role}" LOGIN; CREATE SCHEMA AUTHORIZATION "${role}"; ${postgresSchema('worker.advised')}`,
     )
     const refusal = await leadOnce(backendOf(encodeURIComponent(role), 'advised')).catch(String)
-    const [, prefix = ''] = /pass prefix: '(.*?)'\. /.exec(String(refusal)) ?? []
+    const [, prefix = ''] = /then pass prefix: '(.*)'$/.exec(String(refusal)) ?? []
     await leadOnce(backendOf(encodeURIComponent(role), prefix.replaceAll("\\'", "'")))
     await server.run(`DROP TABLE "${role}".advised_store`)
   })
