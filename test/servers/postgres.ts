@@ -31,12 +31,14 @@ export class PostgresServer extends LoneServer {
   readonly #clients = new Set<Client>()
 
   /** Resolves when it works. `close` it in any case. */
-  static async start(): Promise<PostgresServer> {
+  static async start(settings: Readonly<Record<string, string>> = {}): Promise<PostgresServer> {
     const folder = newFolder('pg')
     const archive = await (emptyData ??= packEmptyData())
     const unpacking = execute('tar', ['-xf', '-'], { ...nobody, cwd: folder })
     unpacking.child.stdin?.end(archive)
     await unpacking
+    for (const [name, value] of Object.entries(settings))
+      appendFileSync(join(folder, 'data/postgresql.auto.conf'), `${name} = '${value}'\n`)
     return PostgresServer.#serve(folder)
   }
 

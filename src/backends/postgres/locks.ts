@@ -25,17 +25,19 @@ export const graceMsFor = (loginMs: number, roundTripMs: number): number =>
 /**
  * Waits until the process of this leader has died, and frees its elections in token mode. The server does both, so this
  * works even if the sender has died as well. Does nothing if the leader holds no lock. Answers with the notifications
- * that were sent, one per line.
+ * that were sent, one per line. The block reads its arguments from settings, because `pg_stat_statements` would keep an
+ * entry for each of its texts.
  */
 export function awaitLeaderDeathSql({ sql, channel }: TableLocation, id: string, graceMs: number): string {
   const { election } = tablesOf(sql)
   return `SET TRANSACTION ISOLATION LEVEL READ COMMITTED;
 SELECT set_config('lock_timeout', '${LOCK_WAIT_S}s', true), set_config('statement_timeout', '0', true),
   (SELECT set_config('transaction_timeout', '0', true) WHERE current_setting('transaction_timeout', true) <> '0'),
+  set_config('mandate.leader', '${Buffer.from(id).toString('hex')}', true), set_config('mandate.grace', '${graceMs / 1000}', true),
   set_config('synchronous_commit', 'off', true); -- the next win waits for the disk
 DO $$
 DECLARE
-  leader text := convert_from('\\x${Buffer.from(id).toString('hex')}', 'UTF8');
+  leader text := convert_from(decode(current_setting('mandate.leader'), 'hex'), 'UTF8');
   connection int;
   was_held boolean := false;
   notices text;
@@ -47,7 +49,7 @@ BEGIN
     EXIT WHEN NOT FOUND;
     PERFORM pg_advisory_xact_lock_shared(hashtext(leader), connection);
     was_held := true;
-    PERFORM pg_sleep(${graceMs / 1000});
+    PERFORM pg_sleep(current_setting('mandate.grace')::float8);
   END LOOP;
   WITH freed AS (
     UPDATE ${election} SET session = NULL, token = token + 1

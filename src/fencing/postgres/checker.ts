@@ -1,6 +1,10 @@
 /**
  * Chooses the cheapest statement that a connection can run. A `pg` client accepts several statements in one request, so
- * BEGIN, the check and the query for its verdict share a round trip. Any other client gets the standalone statement.
+ * the fence, the check and the query for its verdict share a round trip. Any other client gets one statement at a time.
+ *
+ * BEGIN joins that request only on a direct connection, because some poolers answer a request that starts with BEGIN
+ * themselves, or send it to a replica. A pooler gives itself away by announcing another process ID than that of the
+ * server, which the first check on a connection reveals.
  *
  * A connection begins with the full check. Once the prepared queries within it have accepted a token, the connection
  * takes the short path, and sends only those. The short path never refuses a token: whatever it does not accept is
@@ -8,17 +12,24 @@
  *
  * A bare EXECUTE is the cheapest form of the short path, but if its query is missing, it aborts the transaction and
  * leaves an error in the server's log. So it is sent only in a transaction of the guard's own, which can begin again,
- * and never through a pooler. A pooler gives itself away by announcing another process ID than that of the server.
+ * and never through a pooler.
  */
 import { fieldsOf, type Fields } from '../../clients/foreign-data.ts'
+import { MandateError } from '../../errors.ts'
 import type { Fence } from '../guard.ts'
 import { outsideOfTransaction, rowsOf, sendCheck, type PostgresClient } from './client.ts'
 import { driverError } from './failures.ts'
-import { NOTED_VERDICT, SHORT_PATH_ERRORS, type Statements } from './statement.ts'
+import { ANNOUNCE, template } from './sql-text.ts'
+import { NOTED_VERDICT, SHORT_PATH_ERRORS, type Statements, type Verdict } from './statement.ts'
 
 /** `open` says whether the transaction began before this request, and so outlasts it. */
 const READ_VERDICT = `SELECT ${NOTED_VERDICT} AS verdict, pg_backend_pid()::text AS pid,
   (statement_timestamp() <> transaction_timestamp())::text AS open`
+
+const announce = template(ANNOUNCE)
+
+/** All guards share what they have learnt about a connection. */
+const directClients = new WeakSet<PostgresClient>()
 
 export interface CheckRequest {
   readonly client: PostgresClient
@@ -30,7 +41,7 @@ export interface CheckRequest {
 export class Checker {
   readonly #statements: Statements
   readonly #ifMissing: string
-  readonly #shortPaths = new WeakMap<PostgresClient, 'short' | 'direct'>()
+  readonly #shortPaths = new WeakSet<PostgresClient>()
   /** Connections on which EXECUTE has failed, for example because the application sends DISCARD ALL now and then. */
   readonly #unreliable = new WeakSet<PostgresClient>()
 
@@ -40,31 +51,35 @@ export class Checker {
     this.#ifMissing = ifMissing
   }
 
-  /** Resolves with false if a quiet check refuses the token. @throws INVALID_OPTIONS; errors of the client */
+  /** Resolves with false if a quiet check refuses the token. @throws INVALID_OPTIONS, PROTOCOL_ERROR; errors of the client */
   async accepts(request: CheckRequest): Promise<boolean> {
     const { client, fence, begins } = request
     const { processID } = fieldsOf(client)
+    const joinsBegin = begins && directClients.has(client)
+    if (begins && !joinsBegin) await client.query('BEGIN', [])
     if (typeof processID !== 'number') return this.#acceptsStandalone(request)
     const { full, short, direct } = this.#statements
-    const path = this.#shortPaths.get(client)
-    let opening = begins ? 'BEGIN; ' : ''
-    if (path !== undefined) {
-      const isDirect = begins && path === 'direct'
+    const withVerdict = (block: string): string => `${announce(fence)}; ${block}; ${READ_VERDICT}`
+    let opening = joinsBegin ? 'BEGIN; ' : ''
+    if (this.#shortPaths.has(client)) {
+      const isBare = joinsBegin && !this.#unreliable.has(client)
       try {
-        const check = isDirect ? direct(fence) : `${short(fence)}; ${READ_VERDICT}`
+        const check = isBare ? direct(fence) : withVerdict(short)
         if ((await this.#ask(request, opening + check))['verdict'] === 'usual') return true
         opening = ''
       } catch (error) {
-        if (!isDirect || !SHORT_PATH_ERRORS.some((code) => driverError(error, code))) throw error
+        if (!isBare || !SHORT_PATH_ERRORS.some((code) => driverError(error, code))) throw error
         this.#unreliable.add(client)
         opening = 'ROLLBACK; BEGIN; '
       }
       this.#shortPaths.delete(client)
     }
-    const { verdict, pid } = await this.#ask(request, `${opening}${full(fence)}; ${READ_VERDICT}`)
-    const keepsQueries = pid === String(processID) && !this.#unreliable.has(client)
-    if (verdict === 'usual') this.#shortPaths.set(client, keepsQueries ? 'direct' : 'short')
-    return verdict === 'usual' || verdict === 'accepted'
+    const { verdict, pid } = await this.#ask(request, opening + withVerdict(full))
+    if (pid === String(processID)) directClients.add(client)
+    if (verdict === 'usual') this.#shortPaths.add(client)
+    if (verdict === 'usual' || verdict === 'accepted') return true
+    if (verdict === 'refused') return false
+    throw noVerdict()
   }
 
   /** Resolves with the row of the last statement. */
@@ -75,11 +90,22 @@ export class Checker {
     return row
   }
 
-  async #acceptsStandalone({ client, fence, begins }: CheckRequest): Promise<boolean> {
+  async #acceptsStandalone({ client, fence }: CheckRequest): Promise<boolean> {
     const { standalone, isQuiet } = this.#statements
-    if (begins) await client.query('BEGIN', [])
-    await sendCheck(client, standalone(fence), this.#ifMissing)
-    if (!isQuiet) return true
-    return rowsOf(await client.query(`SELECT 1 WHERE ${NOTED_VERDICT} = 'accepted'`, [])).length > 0
+    await sendCheck(client, announce(fence), this.#ifMissing)
+    await sendCheck(client, standalone, this.#ifMissing)
+    // Only the rows are counted, because a wrapper may rename or convert their columns.
+    const isNoted = async (verdict: Verdict): Promise<boolean> =>
+      rowsOf(await client.query(`SELECT 1 WHERE ${NOTED_VERDICT} = '${verdict}'`, [])).length > 0
+    if (!isQuiet || (await isNoted('accepted'))) return true
+    if (await isNoted('refused')) return false
+    throw noVerdict()
   }
+}
+
+/** The token may well be valid, so this must not pass for a lost leadership. */
+function noVerdict(): MandateError<'PROTOCOL_ERROR'> {
+  const reason = 'the check of the token returned no verdict'
+  const message = `${reason}: a pooler, or a wrapper of the client, has dropped or changed the server's answer`
+  return new MandateError('PROTOCOL_ERROR', message, { reason })
 }

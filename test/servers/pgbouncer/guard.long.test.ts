@@ -55,7 +55,7 @@ it.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])(
 )
 
 it.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])(
-  'the short path with %j saves its round trip, and causes no error where its queries are missing',
+  'the short path with %j sends BEGIN alone, and causes no error where its queries are missing',
   async (options) => {
     const backend = postgres({ database: server.url, leaseMs: 600_000 })
     const pool = new Pool({ connectionString: pooler.url, max: 1 })
@@ -73,7 +73,8 @@ it.each([{ elections: 'mandate' }, { table: 'mandate_fence' }])(
       for (let round = 0; round < 4; round++) await write()
       query.mockClear()
       await write()
-      expect(query.mock.calls.map(([text]) => text.length < 1200)).toEqual([true, true, true])
+      expect(query.mock.calls.map(([text]) => text.length < 1200)).toEqual([true, true, true, true])
+      expect(query.mock.calls[0]?.[0]).toBe('BEGIN')
       await client.query('DISCARD ALL')
     }
     expect(errors).toEqual([])

@@ -78,8 +78,9 @@ describe.each(['transaction()', 'check()'] as const)('the short path of %s', (ho
   describe.each([BESIDE, WITH_TABLE])('with %j', (options) => {
     const requests = how === 'transaction()' ? 2 : 3
 
-    it('needs no further request, from the first transaction of a connection on', async () => {
+    it('needs no further request, once the first transaction has shown that there is no pooler', async () => {
       const { fence, requestsOf, errors } = await scene(options)
+      expect(await requestsOf(fence)).toHaveLength(3)
       for (let round = 0; round < 5; round++) expect(await requestsOf(fence)).toHaveLength(requests)
       expect(errors).toEqual([])
     })
@@ -159,7 +160,7 @@ describe.each(['transaction()', 'check()'] as const)('the short path of %s', (ho
     it('is not tried on a connection that is reset after every transaction', async () => {
       const { fence, requestsOf, client, errors } = await scene(options)
       for (let round = 0; round < 5; round++) {
-        expect(await requestsOf(fence)).toHaveLength(requests)
+        expect(await requestsOf(fence)).toHaveLength(round === 0 ? 3 : requests)
         await client.query('DISCARD ALL')
       }
       expect(errors).toEqual([])
