@@ -4,6 +4,8 @@
  *
  *     insert into users values ('ann') - Duplicate entry 'ann' for key 'name'      Knex, MikroORM
  *     Failed query: insert into users values ($1)\nparams: ann                     Drizzle
+ *
+ * Prisma and TypeORM print the arguments of the call instead.
  */
 import { hidden } from '../input/secrets.ts'
 import { hideLiterals, statementIn, type Span } from './sql-statement.ts'
@@ -19,19 +21,47 @@ const listedValues = new RegExp(
   'gs',
 )
 const quoted = /(['"])(.{1,1000}?)\1/g
-/**
- * The places where MySQL and PostgreSQL quote a value, or a part of one. They do not escape it, so it ends only where
- * their sentence goes on.
- */
-const valueInReason = new RegExp(
-  String.raw`((?:\bentry|\bvalue|:) ['"]|\bnear '|\)=\(|\brow contains \()(?!\*\*\*['")]|${cutOff}).*?` +
-    String.raw`(?=['")](?: for | at line | is | already |\.?(?:\n - |\n {4}at |$))|\n {4}at |$)`,
-  'gs',
+/** MySQL and PostgreSQL do not escape a value that they quote, so it ends only where their sentence goes on. */
+const valueAfter = (opening: string): RegExp =>
+  new RegExp(
+    String.raw`(${opening})(?!\*\*\*['")]|${cutOff}).*?` +
+      String.raw`(?=['")](?: for | at line | is | already |\.?(?:\n - |\n {4}at |$)|\.?\x60$)|\n {4}at |$)`,
+    'gs',
+  )
+/** The places where they quote a value, or a part of one. These are too common for a text that may not be theirs. */
+const valueInReason = valueAfter(String.raw`(?:\bentry|\bvalue|:) ['"]|\bnear '|\)=\(|\brow contains \(`)
+/** Their usual sentences, which are recognized in any text, because a wrapper may have kept only the message. */
+const valueInSentence = valueAfter(
+  [
+    String.raw`Duplicate entry '|[Ii]ncorrect \w{1,20} value: '|right syntax to use near '`,
+    String.raw`invalid input (?:syntax|value) for [^:\n]{1,80}: "|(?:value out of range|malformed \w{1,10} literal): "`,
+    String.raw`\bvalue "(?=[^"]{0,80}" is out of range)|\bKey \([^=\n]{1,200}\)=\(|Failing row contains \(`,
+  ].join('|'),
 )
+/**
+ * Prisma prints the source code and all arguments between its heading and the reason, which is the first line that
+ * begins with a word. TypeORM ends with the criteria of a search, and MongoDB with the key.
+ */
+const printedArguments = [
+  /(Invalid `[^`\n]{1,200}` invocation(?::| in\n.{1,500})\n)\n*(?=[^\n`A-Za-z*])(?! {4}at )[^]*?(?=\n[`A-Za-z]|\n {4}at |$)/g,
+  /(entity of type "[^"\n]{1,200}" matching: | dup key: )(?!\*)[^]+?(?=\n {4}at |$)/g,
+]
 
 /** Keeps the statement and the reason. `errors` are those that the text was made of. */
 export function hideQueryValues(text: string, errors: readonly unknown[]): string {
   const queries = errors.map(queryOf)
+  const withoutReasons = queries.reduce(
+    (rest, { reason }) =>
+      reason ? rest.replaceAll(reason, () => reason.replace(valueInReason, `$1${hidden}`)) : rest,
+    hideBesideStatements(text, queries),
+  )
+  return [...printedArguments, valueInSentence].reduce(
+    (rest, pattern) => rest.replace(pattern, `$1${hidden}`),
+    withoutReasons,
+  )
+}
+
+function hideBesideStatements(text: string, queries: readonly Query[]): string {
   const lists = queries.map(({ values }) => values).filter(({ length }) => length > 0)
   const unlisted = lists.reduce((rest, list) => rest.replaceAll(PARAMS + list.join(), PARAMS + hidden), text)
   const shown = text.includes('Failed query: ') ? unlisted.replace(listedValues, `$1${hidden}`) : unlisted
@@ -72,12 +102,26 @@ function knownIn(text: string, statements: readonly string[]): Span | undefined 
   return undefined
 }
 
-/** Drizzle's errors have the values in `params`, and those of mysql2 have the statement in `sql`. */
-function queryOf(error: unknown): { readonly values: readonly string[]; readonly statement?: string } {
+interface Query {
+  readonly values: readonly string[]
+  readonly statement?: string | undefined
+  /** The message, if the database itself wrote it, in whatever language. */
+  readonly reason?: string | undefined
+}
+
+/**
+ * Drizzle's errors have the values in `params`, and those of mysql2 have the statement in `sql`. Only an error from the
+ * server has `sqlMessage` or `severity`.
+ */
+function queryOf(error: unknown): Query {
   try {
-    const { params, sql } = error as Readonly<Record<string, unknown>>
-    const values = Array.isArray(params) ? params.map((value: unknown) => [value].join()) : []
-    return typeof sql === 'string' && sql !== '' ? { values, statement: sql } : { values }
+    const { params, sql, sqlMessage, severity, message } = error as Readonly<Record<string, unknown>>
+    const textIn = (field: unknown) => (typeof field === 'string' && field !== '' ? field : undefined)
+    return {
+      values: Array.isArray(params) ? params.map((value: unknown) => [value].join()) : [],
+      statement: textIn(sql),
+      reason: textIn(sqlMessage) ?? (textIn(severity) && textIn(message)),
+    }
   } catch {
     // Anything can be thrown, including null and objects whose getters throw.
     return { values: [] }

@@ -2,7 +2,14 @@
 import { hidden } from '../input/secrets.ts'
 
 /** Punctuation at the end belongs to the sentence. */
-const httpUrl = /\b(https?:\/\/[^\s/?#'"<>\\]*)([^\s?#'"<>\\]*)(\?[^\s"<>\\]*[^\s'"<>\\.,:;)])?/gi
+const pathAndQuery = String.raw`([^\s?#'"<>\\]*)(\?[^\s"<>\\]*[^\s'"<>\\.,:;)])?`
+/** `undefined` stands where a variable with the base URL was missing. */
+const webUrl = new RegExp(String.raw`\b((?:http|ws)s?://[^\s/?#'"<>\\]*|undefined(?=/))${pathAndQuery}`, 'gi')
+/** Any other word with a query, unless it has a scheme: the query of a backend's URL holds its settings. */
+const relativeUrl = new RegExp(
+  String.raw`(?<![^\s'"<>\\])(?=[^\s?#'"<>\\]+\?[^\s=?'"]{1,100}=)(?![^\s?'"]*://|\W?[a-z]+:(?!\d))()${pathAndQuery}`,
+  'gi',
+)
 
 const RANDOM_LENGTH_MIN = 20
 const RANDOM_BREAKS_MIN = 4
@@ -11,14 +18,14 @@ const breaks = /\d(?=[A-Za-z])|[A-Za-z](?=\d)|[a-z](?=[A-Z](?![a-z]{2}))|[A-Z](?
 
 /** Keeps the host, the readable parts of the path and the names in the query. */
 export function hideUrlKeys(text: string): string {
-  return text.replace(
-    httpUrl,
-    (_, origin: string, path: string, query: string | undefined) =>
-      origin +
-      path.replace(/[^/,;()]+/g, hideRandom) +
-      (query ?? '').replace(/(?<=^\?|&)([^&=]*=)?([^&]+)/g, (pair, key: string | undefined) =>
-        key === undefined ? hideRandom(pair) : key + hidden,
-      ),
+  return text.replace(webUrl, withoutKeys).replace(relativeUrl, withoutKeys)
+}
+
+function withoutKeys(_: string, origin: string, path: string, query = ''): string {
+  const hideValue = (pair: string, key: string | undefined): string =>
+    key === undefined ? hideRandom(pair) : key + hidden
+  return (
+    origin + path.replace(/[^/,;()]+/g, hideRandom) + query.replace(/(?<=^\?|&)([^&=]*=)?([^&]+)/g, hideValue)
   )
 }
 

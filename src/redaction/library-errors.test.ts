@@ -5,6 +5,7 @@
  * In each row, «» marks what must be hidden, and everything else must stay.
  */
 import { createHash } from 'node:crypto'
+import { UniqueConstraintError } from 'sequelize'
 import { expect, test } from 'vitest'
 import { printable } from '../input/control-characters.ts'
 import { redact } from './redact.ts'
@@ -38,6 +39,26 @@ const messages: Readonly<Record<string, readonly string[]>> = {
   Drizzle: [
     "Failed query: insert into users values (?, «'gold'», ?)\nparams: «ann@example.org,ann@example.org»",
   ],
+  'mysql2, and TypeORM on MySQL': [
+    `Duplicate entry '«${KEY}»' for key 'PRIMARY'`,
+    "import failed: Incorrect integer value: '«o'hara»' for column `test`.`users`.`age` at row 1",
+  ],
+  pg: [
+    'invalid input syntax for type uuid: "«ann@example.org»"',
+    'value "«4829135702148861»" is out of range for type integer',
+  ],
+  TypeORM: [
+    'Could not find any entity of type "User" matching: «{\n    "email": "ann@example.org",\n    "at": 7\n}»',
+  ],
+  Prisma: [
+    '\nInvalid `prisma.users.createMany()` invocation:\n«\n{\n  data: [\n    {\n      email: "ann@example.org",\n      pw: "$2b$10$N9qo8u",\n      age: "7"\n    }\n  ]\n}\n»\nArgument `age`: Invalid value provided. Expected Int or Null, provided String.',
+  ],
+  'messages in the style of Prisma and MongoDB': [
+    "\nInvalid `prisma.users.create()` invocation in\n/app/job.js:7:22\n«\n  6 const pw = 'opensesame'\n→ 7 await prisma.users.create(»\nUnique constraint failed on the fields: (`email`)",
+    '\nInvalid `prisma.users.create()` invocation:\n\n\nUnique constraint failed on the fields: (`email`)',
+    '\nInvalid `prisma.$executeRaw()` invocation:\n\n\nRaw query failed. Code: `23505`. Message: `Key (email)=(«ann@example.org») already exists.`',
+    'E11000 duplicate key error collection: shop.users index: email_1 dup key: «{ email: "ann@example.org" }»',
+  ],
   Slonik: ['Query violates a unique integrity constraint.'],
   'node-fetch': [
     'request to http://127.0.0.1:33363/cut?address=«x»&key=«AIzaXq7» failed, reason: socket hang up',
@@ -51,6 +72,10 @@ const messages: Readonly<Record<string, readonly string[]>> = {
   ],
   ky: ['Request failed with status code 403 Forbidden: GET http://127.0.0.1:33363/a?key=«AIzaXq7»'],
   fetch: [
+    'Failed to parse URL from undefined/v1/items?key=«AIzaXq7»',
+    `Failed to parse URL from undefined/«bot123456789:AA${KEY}»/sendMessage`,
+    'Failed to parse URL from /v1/items?page=«2»&key=«AIzaXq7»',
+    'Failed to parse URL from 127.0.0.1:8080/v1?key=«AIzaXq7»',
     'Request cannot be constructed from a URL that includes credentials: http://a:«b»@127.0.0.1:33363/v1?key=«AIzaXq7»',
   ],
   execa: [
@@ -66,6 +91,8 @@ const messages: Readonly<Record<string, readonly string[]>> = {
     "insert into t values («'cut off in the mid…»",
   ],
   'other secrets': [
+    'the login with access_token=«4829135702148861» has failed, X-Auth-Token: «4829135702148861»',
+    'cannot open wss://feed.example/v1?key=«AIzaXq7»',
     'login failed: password: «hunter2»',
     'password=«ab#cd12» was refused',
     'DB_PASSWORD_PROD=«opensesame» secret_value=«Hunter2» password=«123456»',
@@ -73,6 +100,8 @@ const messages: Readonly<Record<string, readonly string[]>> = {
   ],
   'no secrets': [
     'max_tokens=4096 is above the limit',
+    'token=1799175866000000 is stale, and so are MANDATE_TOKEN=1799175866000000 and fencingToken: 1799',
+    "unknown plan: 'gold'. Is the value 'x' right? a=b",
     'auth_method=oidc is not enabled, token_ttl=86400',
     "Missing secret: 'STRIPE_KEY'",
     'Missing secret: STRIPE_KEY',
@@ -124,6 +153,35 @@ test("a misspelled statement is recognized by the driver's error", () => {
   expect(storedError(error)).toBe(`selec * from users where email = *** - ${SYNTAX} near '***' at line 1`)
 })
 
+test("a value is hidden in any language if the error is the server's", () => {
+  const message = 'ungültige Eingabesyntax für Typ integer: "ann@example.org"'
+  const cause = Object.assign(new Error(message), { severity: 'FEHLER' })
+  expect(storedError(new Error(`plan: 'gold': ${message}`, { cause }))).toBe(
+    `plan: 'gold': ungültige Eingabesyntax für Typ integer: "***"`,
+  )
+})
+
+test("Prisma's arguments are hidden in a record that was cut off before the reason", () => {
+  const heading = '\nInvalid `prisma.users.createMany()` invocation:\n'
+  expect(hideStoredSecrets(`${heading}\n{\n  data: [\n    {\n      email: "ann@exa…`)).toBe(`${heading}***`)
+})
+
+test('Sequelize: a duplicate is stored with the reason of the driver', () => {
+  const sql = 'INSERT INTO `users` (`email`) VALUES (?);'
+  const parent = Object.assign(new Error("Duplicate entry 'ann@example.org' for key 'email'"), { sql })
+  expect(storedError(new UniqueConstraintError({ message: 'Validation error', parent }))).toBe(
+    "Validation error; caused by: Duplicate entry '***' for key 'email'",
+  )
+})
+
+test('Promise.any(): the first different reasons are stored', async () => {
+  const reasons = ['the mirror is down', 'the mirror is down', 'GET https://b.example/?key=AIzaXq7']
+  const attempts = Array.from({ length: 1000 }, (_, n) => Promise.reject(new Error(reasons[n % 3])))
+  expect(await Promise.any(attempts).catch(storedError)).toBe(
+    'All promises were rejected; caused by: the mirror is down; caused by: GET https://b.example/?key=***',
+  )
+})
+
 test('the reason outlasts a long statement, wherever that is cut', () => {
   const reason = "Duplicate entry '***' for key 'email'"
   const values = "('ann', 7), ".repeat(5000)
@@ -159,10 +217,18 @@ test.each([
   ['https://h/?', '.'],
   ['https://h/?', 'a&'],
   ['', 'token: '],
+  ['', 'a?'],
+  ['', '/a'],
+  ['', "'a?b"],
+  ['', 'undefined/'],
+  ['', 'Key ('],
+  ['', 'value "'],
+  ['Invalid `a` invocation:', '\n'],
+  ['Invalid `a` invocation:', '\n 1'],
   ['', 'auth_method='],
   ['', '; caused by: '],
 ])('a huge message is read to its end: %j and then %j', (start, part) => {
-  const text = `${start}${part.repeat(300_000 / part.length)} redis://:hunter2@r`
+  const text = `${start}${part.repeat(Math.floor(300_000 / part.length))} redis://:hunter2@r`
   expect(redact(text)).not.toContain('hunter2')
   expect(storedError(text).length).toBeLessThanOrEqual(500)
 })

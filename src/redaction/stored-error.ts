@@ -1,6 +1,7 @@
 /** The text of an error as jobs, keys and elections put it into the store, where every reader can see it. */
-import { causesOf, messageOf, textOfError } from '../errors.ts'
+import { messageOf, textOfError } from '../errors.ts'
 import { printable } from '../input/control-characters.ts'
+import { reasonsOf } from './reasons.ts'
 import { redact } from './redact.ts'
 import { statementIn } from './sql-statement.ts'
 import { hideCutOffPassword } from '../input/secrets.ts'
@@ -35,7 +36,7 @@ export function hideMetadataSecrets(text: string): string {
 
 function messagesOf(thrown: unknown): string[] {
   const messages = [messageOf(thrown)]
-  for (const cause of causesOf(thrown)) {
+  for (const cause of reasonsOf(thrown)) {
     const message = typeof cause === 'string' ? cause : textOfError(cause)
     // Many wrappers repeat the message of their cause.
     if (message !== undefined && !messages.some((outer) => outer.includes(message))) messages.push(message)
