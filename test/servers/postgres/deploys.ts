@@ -135,7 +135,8 @@ export function testDeploys(earlier: () => Promise<Release>): void {
   }, 300_000)
   afterAll(() => pooler.close().then(() => server.close()))
 
-  it.concurrent.for(DEPLOYS)('$setup: $outcome', async (deploy, { expect, onTestFinished }) => {
+  const rows = DEPLOYS.map((deploy) => [deploy.setup, deploy.outcome, deploy] as const)
+  it.concurrent.for(rows)('%s: %s', async ([, , deploy], { expect, onTestFinished }) => {
     const name = `deploy_${DEPLOYS.indexOf(deploy)}`
     await server.run(`CREATE DATABASE ${name} OWNER app`)
     const scene = new Scene({ name, server: server.address, pooler: pooler.address })
