@@ -1,6 +1,7 @@
 // Ten thousand customers with 400 schedules that are due together: examples/schedules/ as printed, beside two job queues.
 import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
+import { Redis } from 'ioredis'
 import pg from 'pg'
 import { withVersion } from '../harness/alternatives.mjs'
 import { sleep } from '../harness/figures.mjs'
@@ -38,7 +39,7 @@ async function measure(name) {
       )
     const [operator, ...replicas] = workers
     await operator.ask('register')
-    return { scheduler: name, ...(await runAll(operator, replicas, client)) }
+    return { scheduler: name, ...(await runAll(operator, replicas, client, urls.redis)) }
   } finally {
     await client?.end()
     await Promise.all(workers.map((worker) => worker.kill()))
@@ -46,7 +47,7 @@ async function measure(name) {
   }
 }
 
-async function runAll(operator, replicas, client) {
+async function runAll(operator, replicas, client, redisUrl) {
   const askAll = (task) => Promise.all(replicas.map(({ ask }) => ask(task)))
   const cpuMs = async () => (await askAll('usage')).reduce((sum, usage) => sum + usage.cpuMs, 0)
   const countOf = async (what) =>
@@ -72,10 +73,17 @@ async function runAll(operator, replicas, client) {
   const peaks = (await askAll('peak')).toSorted((a, b) => b - a)
   return {
     'until all have run': duration(elapsedMs),
-    'connections to PostgreSQL': integer(connections),
+    connections: integer(connections + (await redisClientsAt(redisUrl))),
     'CPU of all replicas': duration((await cpuMs()) - cpuBeforeMs),
     'peak memory of each replica': `${peaks.map((bytes) => integer(bytes / 2 ** 20)).join(', ')} MiB`,
   }
+}
+
+async function redisClientsAt(url) {
+  if (url === undefined) return 0
+  const redis = new Redis(url)
+  const clients = await redis.client('LIST').finally(() => redis.disconnect())
+  return clients.trim().split('\n').length - 1
 }
 
 const names = Object.keys(contenders).filter((name) =>
