@@ -29,7 +29,7 @@ export type JobWork<T = unknown> = (run: JobRun) => T | PromiseLike<T>
  */
 export type RunSource = 'cron' | 'run' | 'node-cron'
 
-export interface AttemptPlan extends RunId {
+export interface ExecutionPlan extends RunId {
   readonly work: JobWork
   readonly source: RunSource
 }
@@ -42,7 +42,7 @@ const PLANNED: readonly AbortReason[] = ['resigned', 'left']
 
 export type WorkFailure = Pick<BackgroundFailure, 'error' | 'fromCallback'>
 
-export interface AttemptEnd extends RunEnd {
+export interface ExecutionEnd extends RunEnd {
   /** What the work threw, or why it counts as failed. Absent if it only followed its signal. */
   readonly failure?: WorkFailure | undefined
   /** A warning about what the work has returned. */
@@ -62,10 +62,10 @@ type Abandoned = { readonly abandonedAfterMs: number }
  * that counts as unplanned. And a lost lease alone starts no wait with a limit, because much correct work ignores its
  * signal, and the job can already run elsewhere.
  */
-export class Attempt {
-  readonly plan: AttemptPlan
+export class Execution {
+  readonly plan: ExecutionPlan
   readonly run: HeldLeadership & JobRun
-  /** Settles like the work, or rejects if the run times out, is cancelled or calls `fail()`. Set by `execute()`. */
+  /** Settles like the work, or rejects if the run times out, is cancelled or calls `fail()`. Set by `callWork()`. */
   result: Promise<unknown> | undefined
   readonly #settings: JobSettings
   readonly #clock: Clock
@@ -81,7 +81,7 @@ export class Attempt {
   #stopError: MandateError | undefined
 
   constructor(
-    plan: AttemptPlan,
+    plan: ExecutionPlan,
     attempt: number,
     leadership: HeldLeadership,
     settings: JobSettings,
@@ -104,7 +104,7 @@ export class Attempt {
     return this.#over.promise
   }
 
-  /** Tells `listener` whenever the attempt becomes a handover or ceases to be one, until `execute()` ends. */
+  /** Tells `listener` whenever the attempt becomes a handover or ceases to be one, until `callWork()` ends. */
   followHandover(listener: (isHandover: boolean) => void): void {
     this.#onHandover = listener
     if (this.#isHandover) listener(true)
@@ -128,7 +128,7 @@ export class Attempt {
   }
 
   /** Resolves when the work has settled or was abandoned. `failedLate` gets the error of abandoned work. Never rejects. */
-  async execute(failedLate: (failure: WorkFailure) => void): Promise<AttemptEnd> {
+  async callWork(failedLate: (failure: WorkFailure) => void): Promise<ExecutionEnd> {
     this.stopAfter(this.#settings.timeoutMs, 'timeout')
     // A cancellation may have arrived while the start was being recorded.
     const working = this.run.userWork!.run(() => this.#stopError ?? this.plan.work(this.run))
@@ -194,7 +194,7 @@ export class Attempt {
     this.#over.resolve()
   }
 
-  #endOf(settled: Settled): AttemptEnd {
+  #endOf(settled: Settled): ExecutionEnd {
     const endedAt = this.#clock.wallMs()
     const verdict = this.#verdict
     const [stopReason] = this.#reasons
@@ -229,7 +229,7 @@ export class Attempt {
   }
 
   /** Abandoned work may still be running, so it never starts again, unless its replica is about to exit or go down. */
-  #abandonedEnd({ abandonedAfterMs: afterMs }: Abandoned): AttemptEnd {
+  #abandonedEnd({ abandonedAfterMs: afterMs }: Abandoned): ExecutionEnd {
     const cause = this.#verdict?.error
     const stopped = cause === undefined ? this.#whyStopped() : storedError(cause)
     const message = `${stopped}, and was abandoned when its work had not ended ${formatDuration(afterMs)} later`
@@ -241,7 +241,7 @@ export class Attempt {
   }
 
   /** `retries` declares that work may start again after it has thrown, so it also covers work that threw for a lost lease. */
-  #failureAfterLoss(settled: Settled): AttemptEnd['ifRetried'] {
+  #failureAfterLoss(settled: Settled): ExecutionEnd['ifRetried'] {
     const isLost = this.#reasons.size === 0 && LEASE_LOSSES.includes(this.run.reason ?? 'expired')
     if ('result' in settled || !isLost) return undefined
     return { outcome: 'failed', failure: this.#failureIn(settled) ?? { error: this.run.signal.reason } }
