@@ -1,4 +1,4 @@
-// `npm run playground`: builds the playground and the dashboard's script, which run in a browser, into lib/playground/.
+// `npm run playground`: builds the playground, which runs in a browser, into lib/playground/.
 import { copyFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -8,16 +8,13 @@ const root = resolve(fileURLToPath(import.meta.url), '../..')
 const [from, to] = [join(root, 'playground'), join(root, 'lib/playground')]
 
 export async function buildPlayground() {
-  // One after the other, so that the small script has no part in common with the large one.
-  for (const name of ['main', 'dashboard']) {
-    await build({
-      input: join(from, `${name}.tsx`),
-      platform: 'browser',
-      tsconfig: join(from, 'tsconfig.json'),
-      transform: { target: 'es2022' },
-      output: { dir: to, minify: true, comments: false },
-    })
-  }
+  await build({
+    input: join(from, 'main.tsx'),
+    platform: 'browser',
+    tsconfig: join(from, 'tsconfig.json'),
+    transform: { target: 'es2022' },
+    output: { dir: to, minify: true, comments: false },
+  })
   for (const name of ['index.html', 'style.css', 'icon.svg']) copyFileSync(join(from, name), join(to, name))
 }
 

@@ -48,6 +48,7 @@ const build = () => [...tool(tsc, '-p', 'tsconfig.build.json'), ...tool('scripts
 const sourceSteps = [
   { name: 'types', check: () => tool(tsc, '-p', 'tsconfig.json') },
   { name: 'types of the playground', check: () => tool(tsc, '-p', 'playground') },
+  { name: "types of the dashboard's script", check: () => tool(tsc, '-p', 'src/dashboard/browser') },
   {
     name: 'purity: protocols and lease compile without Node',
     check: () => tool(tsc, '-p', 'tsconfig.pure.json'),

@@ -2,8 +2,8 @@
 import type { IncomingHttpHeaders } from 'node:http'
 
 /**
- * Returns the reason to refuse a request that may come from another site, or undefined. The token alone proves nothing,
- * because a proxy may add it to every request.
+ * Returns the reason to refuse a request that may come from another site, or undefined. A login alone proves nothing,
+ * because a browser adds its cookies to every request, and a proxy may add a token.
  */
 export function crossSiteProblem(headers: IncomingHttpHeaders): string | undefined {
   // A page can send this header to another site only if that site allows it with CORS, which this one never does.
@@ -12,9 +12,10 @@ export function crossSiteProblem(headers: IncomingHttpHeaders): string | undefin
   const { origin, host } = headers
   const site = headers['sec-fetch-site']
   const isSame = site === undefined ? origin === undefined || hostOf(origin) === host : site === 'same-origin'
-  return isSame
-    ? undefined
-    : `a page of another site sent this request (${origin ?? 'its origin is unknown'})`
+  if (isSame) return undefined
+  // Browsers send Sec-Fetch-Site only over HTTPS and to loopback. Otherwise the check needs the host that they asked for.
+  const hint = site === undefined ? `, or a proxy has changed its Host header to ${host}` : ''
+  return `a page of another site sent this request (${origin ?? 'its origin is unknown'})${hint}`
 }
 
 function hostOf(origin: string): string | undefined {

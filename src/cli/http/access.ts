@@ -6,7 +6,7 @@ import type { Resolved } from '../config/config.ts'
 import { bearerCheck, tokenVariable } from './bearer.ts'
 import type { BearerCheck } from './bearer.ts'
 import { namedStore } from './dashboard/store-name.ts'
-import type { NamedStore } from './dashboard/store-name.ts'
+import type { NamedStore } from '../../dashboard/page/view.ts'
 import { isLocal, showListenAddress } from '../config/listen-address.ts'
 import type { ListenAddress } from '../config/listen-address.ts'
 
@@ -14,7 +14,7 @@ export interface HttpAccess {
   readonly address: ListenAddress
   /** Undefined if no token is needed. */
   readonly bearer: BearerCheck | undefined
-  /** Accepts the token that may also ask leaders to resign. Undefined if there is no such token. */
+  /** Accepts the token that may also control jobs and ask leaders to resign. Undefined if there is no such token. */
   readonly operator?: BearerCheck | undefined
   readonly store?: NamedStore | undefined
 }
@@ -41,7 +41,9 @@ export function httpAccess(
       "reading needs a token too, but only the operator's is set: give programs their own with --http-token-file",
     )
   if (reader !== undefined && reader.firstDigest === operator?.firstDigest)
-    warn('readers and operators have the same token, so every reader may change leaders: give each its own')
+    warn(
+      'readers and operators have the same token, so every reader may change leaders and jobs: give each its own',
+    )
   const bearer =
     reader && operator ? (given?: string) => reader(given) || operator(given) : (reader ?? operator)
   if (bearer !== undefined || httpInsecure.value || isLocal(http.value))

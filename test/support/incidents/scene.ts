@@ -1,10 +1,10 @@
 /** The processes of one incident: its replicas, and the readers whose verdicts must agree with what really happens. */
 import { fileURLToPath } from 'node:url'
 import { expect, vi } from 'vitest'
-import { Stage, until } from '../../cli/processes.ts'
-import type { Mandate } from '../../cli/processes.ts'
+import { Mandate, Stage, until } from '../../cli/processes.ts'
 
 const REPLICA = fileURLToPath(new URL('./replica.mjs', import.meta.url))
+const APP = fileURLToPath(new URL('../../dashboard/app.mjs', import.meta.url))
 /** Consul's shortest, and long enough for a busy machine. */
 const LEASE_MS = 10_000
 
@@ -118,6 +118,31 @@ export class Scene {
     const command = this.#stage.start(args, this.#store.app)
     this.#started.push(command)
     return command
+  }
+
+  /** Starts an application that mounts the dashboard of this name, and returns what its operator can do. */
+  async mountDashboard() {
+    const app = new Mandate(['express', this.name], this.#store.app, this.folder, { program: APP })
+    this.#stage.track(app.pid)
+    this.#started.push(app)
+    await until(
+      () => app.stdout.includes('\n'),
+      'the address',
+      () => app.stderr,
+    )
+    const url = `${app.stdout.trim()}/admin/mandate`
+    const headers = { cookie: 'user=ada', 'x-requested-with': 'test' }
+    const page = async (): Promise<string> => (await fetch(url, { headers })).text()
+    return {
+      shows: (verdict: string) => eventually(async () => expect(await page()).toContain(`<title>${verdict}`)),
+      press: (label: string) =>
+        eventually(async () => {
+          const [, query = ''] =
+            new RegExp(`data-key="([^"]*)" aria-label="${label}:`).exec(await page()) ?? []
+          const answer = await fetch(`${url}?${textOf(query)}`, { method: 'POST', headers })
+          expect(answer.status, await answer.text()).toBe(200)
+        }),
+    }
   }
 
   /** The new one knows only what is in the store. */

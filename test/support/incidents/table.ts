@@ -56,7 +56,7 @@ const ROWS: readonly Row[] = [
       const replica = scene.replica('shards-1', ['spread'])
       await scene.exports('mandate_spread_replica_keys{spread="shards",replica="shards-1"} 2')
       await kill(replica)
-      // Most stores have no trace of it, so only the observer knows that the name was a spread's.
+      // Most stores forget its elections, so only the observer knows that the name was a spread's.
       await scene.expect(
         { problems: [/has no (plan|leader)/], signs: ['spread overdue'] },
         { needsName: true },
@@ -92,6 +92,19 @@ const ROWS: readonly Row[] = [
       repair(replica)
       await scene.job('trigger', 0)
       await scene.expect(FINE)
+    },
+  ],
+  [
+    'mounted',
+    "a job is run and retried from an application's dashboard",
+    async (scene) => {
+      const replica = scene.replica('mounted-1', ['job'], ['job'])
+      const { shows, press } = await scene.mountDashboard()
+      await press('Run now')
+      await shows('1 problem: mounted-report failed')
+      repair(replica)
+      await press('Retry')
+      await shows('All fine: 1 job')
     },
   ],
   [

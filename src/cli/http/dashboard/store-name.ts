@@ -1,20 +1,12 @@
 /** Tells the reader of the dashboard which store it shows. */
 import { isAbsolute, resolve } from 'node:path'
+import type { NamedStore } from '../../../dashboard/page/view.ts'
 import { printableUrl } from '../../../input/database-url.ts'
 import { hideSecrets } from '../../../input/secrets.ts'
 import { isEmbedded } from '../../../url/description.ts'
 import type { BackendDescription } from '../../../url/description.ts'
 import { storeFlags } from '../../config/config.ts'
 import type { ConfigInput } from '../../config/config.ts'
-
-export interface NamedStore {
-  /** Such as `postgres://app:***@db/shop, prefix shop`. */
-  readonly name: string
-  /** The flags that make a command act on this store. */
-  readonly flags: readonly string[]
-  /** The folder in which a command has to run, because the URL is not in its flags and has a relative path. */
-  readonly folder?: string
-}
 
 /** Only these settings are shown, because others, such as the options of a module, may hold secrets. */
 const PLACES = new Set(

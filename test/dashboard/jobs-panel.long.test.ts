@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest'
 import { local } from '../../src/backends/local.ts'
 import { createJobs } from '../../src/jobs/index.ts'
 import { Stage, until } from '../cli/processes.ts'
-import { launchBrowser, problemsOf } from './browser.ts'
+import { launchBrowser, problemsOf } from '../playground/browser.ts'
 
 test("the panel follows a job without a reload, and its error's text stays text", async () => {
   const stage = new Stage()

@@ -1,4 +1,4 @@
-/** `/ui` after a bad night, in a real browser. With SCREENSHOTS=FOLDER it also saves the pictures, as for the README. */
+/** `/ui` after a bad night, in a real browser. */
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -7,7 +7,8 @@ import { createJobs } from '../../src/jobs/index.ts'
 import { createSpread } from '../../src/spread/index.ts'
 import { Stage, until } from '../cli/processes.ts'
 import { HOUR_MS, MINUTE_MS, storePastJobs } from '../support/past-jobs.ts'
-import { launchBrowser, problemsOf } from './browser.ts'
+import { launchBrowser, problemsOf } from '../playground/browser.ts'
+import { expectTidy } from './tidy.ts'
 
 const stage = new Stage()
 let browser: Browser
@@ -39,42 +40,12 @@ async function openDashboard(folder: string) {
     () => serve.stderr,
   )
   const { url } = JSON.parse(serve.stdout) as { readonly url: string }
-  const page = await browser.newPage({ deviceScaleFactor: process.env['SCREENSHOTS'] ? 2 : 1 })
+  const page = await browser.newPage()
   onTestFinished(() => page.close())
   page.setDefaultTimeout(60_000)
   const errors = problemsOf(page, url)
   await page.goto(`${url}/ui`)
   return { page, errors, serve }
-}
-
-/** Runs in the page, and lists words that are broken across lines, empty cards, and anything that scrolls sideways. */
-const FIND_FLAWS = `(() => {
-  const flaws = []
-  const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
-  while (texts.nextNode())
-    for (const { 0: word, index } of texts.currentNode.data.matchAll(/\\b[a-z]{2,20}\\b/gi)) {
-      const range = new Range()
-      range.setStart(texts.currentNode, index)
-      range.setEnd(texts.currentNode, index + word.length)
-      if (new Set([...range.getClientRects()].map(({ top }) => top)).size > 1) flaws.push('broken: ' + word)
-    }
-  for (const card of document.querySelectorAll('html, section, #picture')) {
-    if (card.offsetHeight > 0 && card.innerText.trim() === '') flaws.push('an empty card')
-    if (card.scrollWidth > card.clientWidth) flaws.push('too wide: ' + card.innerText.slice(0, 20))
-  }
-  return flaws
-})()`
-
-async function expectTidy(page: Page, picture: string): Promise<void> {
-  for (const width of [390, 1280])
-    for (const colorScheme of ['light', 'dark'] as const) {
-      await page.setViewportSize({ width, height: 800 })
-      await page.emulateMedia({ colorScheme })
-      const folder = process.env['SCREENSHOTS']
-      const path = `${folder}/${picture}-${width}-${colorScheme}.png`
-      if (folder) await page.screenshot({ path, fullPage: picture !== 'many' })
-      expect(await page.evaluate(FIND_FLAWS)).toEqual([])
-    }
 }
 
 const titleOf = (page: Page) => expect.poll(() => page.title(), { timeout: 60_000 })
@@ -122,7 +93,7 @@ test('the page names a failed job, a hung job and a failing key, each with its c
 
   serve.kill('SIGSTOP')
   await titleOf(page).toBe('No answer from Mandate')
-  expect(await page.innerText('h1')).toMatch(/^No answer\sThis process last answered \d+ s ago/)
+  expect(await page.innerText('h1')).toMatch(/^No answer\sThis page is \d+ s old/)
 })
 
 test('with 1,000 jobs the failed one comes first, and the page turns green once it has succeeded', async () => {
@@ -140,7 +111,7 @@ test('with 1,000 jobs the failed one comes first, and the page turns green once 
   const { page } = await openDashboard('many')
   await titleOf(page).toBe('1 problem: zones failed')
   expect(await page.locator('tbody tr').first().innerText()).toMatch(/^zones/)
-  await page.getByText('page 1 of 40').waitFor()
+  await page.getByText('Page 1 of 50').waitFor()
   await expectTidy(page, 'many')
   await createJobs({ name: 'shop', backend }).run('zones', Date.now(), () => undefined)
   await titleOf(page).toBe('All fine: 1,000 jobs')

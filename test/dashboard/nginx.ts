@@ -1,4 +1,4 @@
-/** Debian's nginx in front of a server, with the usual switch for a maintenance page. */
+/** Debian's nginx in front of servers, with a prefix, a strict policy and the usual switch for a maintenance page. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs'
@@ -8,7 +8,10 @@ import { freePorts } from '../../src/cli/commands/demo/free-ports.ts'
 
 const TEMPORARY_PATHS = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']
 
-export async function startNginx(folder: string, upstream: string) {
+const POLICY = "default-src 'self'; require-trusted-types-for 'script'; trusted-types 'none'"
+
+/** The servers take turns to answer what is below `url`. */
+export async function startNginx(folder: string, ...servers: string[]) {
   const address = `127.0.0.1:${(await freePorts(1))[0]}`
   const flag = join(folder, 'maintenance')
   mkdirSync(folder)
@@ -21,11 +24,13 @@ export async function startNginx(folder: string, upstream: string) {
     http {
       access_log off;
       ${TEMPORARY_PATHS.map((name) => `${name}_temp_path ${name};`).join(' ')}
+      upstream servers { ${servers.map((url) => `server ${new URL(url).host};`).join(' ')} }
       server {
         listen ${address};
         default_type text/html;
         if (-f ${flag}) { return 200 '<!doctype html><title>Maintenance</title><h1>Back soon</h1>'; }
-        location / { proxy_pass ${upstream}; }
+        add_header Content-Security-Policy "${POLICY}";
+        location /behind/nginx/ { proxy_pass http://servers/; proxy_set_header Host $http_host; }
       }
     }`,
   )
@@ -34,8 +39,8 @@ export async function startNginx(folder: string, upstream: string) {
   })
   await once(nginx, 'spawn')
   const ended = once(nginx, 'exit')
-  const url = `http://${address}`
-  await expect.poll(async () => (await fetch(`${url}/livez`)).ok, { timeout: 60_000 }).toBe(true)
+  const url = `http://${address}/behind/nginx`
+  await expect.poll(async () => (await fetch(`${url}/`)).status, { timeout: 60_000 }).toBeLessThan(500)
   return {
     url,
     setMaintenance: (isOn: boolean): void => (isOn ? writeFileSync(flag, '') : rmSync(flag)),

@@ -1,5 +1,5 @@
 /**
- * Makes `old` look like `fresh`, and keeps the nodes that are still right. Replacing them every second would close the
+ * Makes `old` look like `fresh`, and keeps the nodes that are still right. Replacing them at each poll would close the
  * tooltip under the pointer, and end the selection of somebody who copies a text.
  */
 export function patch(old: Node, fresh: Node): void {
@@ -17,15 +17,17 @@ export function patch(old: Node, fresh: Node): void {
   patchChildren(old, [...fresh.childNodes])
 }
 
-/** A node with a `data-key` never turns into another, or the focused Copy button would copy another problem's command. */
+/** A node with a `data-key` never turns into another, or the focused button would come to act on another job. */
 function patchChildren(old: Element, freshes: readonly ChildNode[]): void {
   const keyOf = (node: Node) => (node instanceof HTMLElement ? node.dataset['key'] : undefined)
   const keys = new Set(freshes.map(keyOf))
   for (const gone of [...old.childNodes].filter((child) => !keys.has(keyOf(child)))) gone.remove()
-  for (const [at, child] of freshes.entries()) {
-    const counterpart = old.childNodes[at] ?? null
-    if (counterpart !== null && keyOf(counterpart) === keyOf(child)) patch(counterpart, child)
-    else old.insertBefore(child, counterpart)
+  for (const [at, fresh] of freshes.entries()) {
+    const rest = [...old.childNodes].slice(at)
+    const counterpart = rest.find((child) => keyOf(child) === keyOf(fresh))
+    if (counterpart === undefined || counterpart !== rest[0])
+      old.insertBefore(counterpart ?? fresh, rest[0] ?? null)
+    if (counterpart !== undefined) patch(counterpart, fresh)
   }
   for (const extra of [...old.childNodes].slice(freshes.length)) extra.remove()
 }

@@ -10,7 +10,7 @@ import { Cluster, peerIds } from '../cli/cluster.ts'
 import { Stage, until } from '../cli/processes.ts'
 import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { startNginx } from './nginx.ts'
-import { launchBrowser, problemsOf } from './browser.ts'
+import { launchBrowser, problemsOf } from '../playground/browser.ts'
 
 const stage = new Stage()
 let browser: Browser
@@ -38,16 +38,15 @@ test('the page follows a new leader of the cluster without a reload', async () =
   const page = await browser.newPage()
   page.setDefaultTimeout(60_000)
   await page.goto(`${urlOf(0)}/ui`)
-  const leader = page.getByRole('img', { name: /keeps the log/ })
-  const killed = await leader.getAttribute('data-peer')
+  const leader = page.getByRole('row', { name: /keeps the log/ })
+  const killed = await leader.getAttribute('data-key')
   const survivor = peers.findIndex(({ id }) => id !== killed)
   const url = urlOf(survivor)
   const problems = problemsOf(page, url)
   await page.goto(`${url}/ui`)
   await leader.waitFor()
   peers.find(({ id }) => id === killed)?.process.kill('SIGKILL')
-  await page.getByRole('img', { name: `${killed}: silent` }).waitFor()
-  await page.locator(`[data-peer]:not([data-peer="${killed}"])[aria-label*="keeps the log"]`).waitFor()
+  await leader.and(page.locator(`:not([data-key="${killed}"])`)).waitFor()
   await page.getByRole('row', { name: new RegExp(`^${killed} .*silent`) }).waitFor()
   expect(problems).toEqual([])
 })
@@ -83,8 +82,7 @@ async function observed(name: string, ...flags: string[]) {
   const page = await browser.newPage({ permissions: ['clipboard-read'] })
   onTestFinished(() => page.close())
   page.setDefaultTimeout(60_000)
-  page.on('dialog', (dialog) => void dialog.accept())
-  return { backend, store, peer, url, page }
+  return { backend, store, peer, serve, url, page }
 }
 
 async function signIn(page: Page, token: string): Promise<void> {
@@ -92,16 +90,17 @@ async function signIn(page: Page, token: string): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('only the operator can hand over, the form keeps its election, and a replaced token ends the page', async () => {
+test('only the operator has buttons, the log names the requests, and a replaced token ends the page', async () => {
   const [reader, operator] = ['the-token-of-a-reader', 'the-token-of-the-operator']
   for (const token of [reader, operator]) writeFileSync(join(stage.folder, token), token)
   const flags = ['--http-token-file', reader, '--http-operator-token-file', operator]
-  const { backend, url, page } = await observed('tokens', ...flags)
+  const { backend, serve, url, page } = await observed('tokens', ...flags)
   const lead = (name: string) =>
     createElection({ name, backend, leaseMs: 30_000, candidate: { id: 'web-1' } }).campaign()
   const [billing, mailer] = [await lead('billing'), await lead('mailer')]
+  await storePastJobs(backend, 'shop', [{ job: 'sync', runs: '.', agoMs: HOUR_MS }])
   await page.goto(url)
-  for (const wrong of ['not the token', '“quoted”']) {
+  for (const wrong of ['not the token', '“quoted”', 'with a \u0001 control character']) {
     await page.reload()
     await signIn(page, wrong)
     await page.locator('form').getByText('This is not the token').waitFor()
@@ -109,14 +108,29 @@ test('only the operator can hand over, the form keeps its election, and a replac
   await signIn(page, reader)
   await page.getByRole('row', { name: /^mailer led web-1/ }).waitFor()
   expect(await page.getByRole('button').allInnerTexts()).toEqual(['Sign out'])
+  const pause = (headers: Record<string, string>) =>
+    fetch(`${url}/ui?action=pause&name=shop&job=sync`, {
+      method: 'POST',
+      headers: { 'x-requested-with': 'x', ...headers },
+    })
+  const refused = await Promise.all([
+    pause({}),
+    pause({ authorization: `Bearer ${reader}` }),
+    pause({ authorization: `Bearer ${operator}`, origin: 'http://other.example' }),
+  ])
+  expect(refused.map(({ status }) => status)).toEqual([401, 403, 403])
   await page.getByRole('button', { name: 'Sign out' }).click()
 
   await signIn(page, operator)
-  await page.getByRole('combobox', { name: 'Election' }).selectOption('mailer')
-  await page.getByRole('button', { name: 'Ask web-1 to resign' }).press('Enter')
-  await page.getByText(/^web-1 \(token \d+\) resigned/).waitFor()
-  await page.getByRole('button', { name: 'No leader to ask' }).and(page.locator(':focus')).waitFor()
-  expect(await page.getByRole('combobox', { name: 'Election' }).inputValue()).toBe('mailer')
+  await page.getByRole('button', { name: 'Hand over: mailer' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Hand over' }).click()
+  await page.getByRole('row', { name: /^mailer led web-1/ }).waitFor({ state: 'detached' })
+  await page.getByRole('link', { name: 'sync' }).click()
+  await page.getByRole('heading', { name: /^Recent runs/ }).waitFor()
+  await page.getByRole('button', { name: 'Pause: sync' }).click()
+  await page.getByRole('dialog').getByRole('button', { name: 'Pause' }).click()
+  await page.getByRole('button', { name: 'Resume: sync' }).waitFor()
+  expect(serve.stderr).toContain("the operator at 127.0.0.1 asked to pause job 'sync' of 'shop'")
   expect([billing.isValid(), mailer.isValid()]).toEqual([true, false])
 
   writeFileSync(join(stage.folder, operator), 'the-next-token-of-the-operator')
@@ -150,7 +164,12 @@ test('a selection survives a change of the verdict, and every problem has a comm
   await page.getByText(storeName).selectText()
 
   const names = ['a', 'b', 'c', 'd', 'e', 'f', 'two  spaces']
-  const failed = names.map((job) => ({ job, runs: '.x', agoMs: HOUR_MS, error: 'first line\nsecond line' }))
+  const failed = names.map((job) => ({
+    job,
+    runs: '.x',
+    agoMs: HOUR_MS,
+    error: `first line\nsecond line of ${job}`,
+  }))
   await storePastJobs(backend, 'shop', failed)
   await page.getByRole('heading', { name: /^7 problems/ }).waitFor()
   expect(await page.evaluate('String(getSelection())')).toBe(storeName)
@@ -186,29 +205,4 @@ test("a proxy's own page is no answer, although its status is 200", async () => 
   expect(await page.title()).toBe('No answer from Mandate')
   nginx.setMaintenance(false)
   await page.getByRole('heading', { name: /^All fine/ }).waitFor()
-})
-
-test('the advice to force a handover ends with the leadership that it was about', async () => {
-  const [reader, operator] = ['the-token-of-another-reader', 'the-token-of-another-operator']
-  for (const token of [reader, operator]) writeFileSync(join(stage.folder, token), token)
-  const { backend, url, page } = await observed(
-    'advice',
-    '--http-token-file',
-    reader,
-    '--http-operator-token-file',
-    operator,
-  )
-  const election = createElection({ name: 'billing', backend, leaseMs: 30_000, candidate: { id: 'web-1' } })
-  const leadership = await election.campaign({ onHandoverRequest: () => undefined })
-  await page.goto(url)
-  await signIn(page, operator)
-  await page.getByLabel('Next leader').fill('mail ')
-  await page.getByRole('button', { name: 'Transfer from web-1 to mail' }).waitFor()
-  expect(await page.getByLabel('Next leader').inputValue()).toBe('mail ')
-  await page.getByLabel('Next leader').clear()
-  await page.getByRole('button', { name: 'Ask web-1 to resign' }).click()
-  await page.getByText('--force').waitFor()
-  await leadership.resign()
-  await election.campaign()
-  await page.getByText('--force').waitFor({ state: 'detached' })
 })

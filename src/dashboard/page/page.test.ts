@@ -1,12 +1,12 @@
 import { expect, onTestFinished, test } from 'vitest'
-import type { PeerReport } from '../diagnosis/cluster-report.ts'
-import { startHttp } from '../cli/http/start-http.ts'
-import { LeaderHistory } from './leader-history.ts'
-import type { ObservedElection } from './leader-history.ts'
-import type { Overview } from './overview.ts'
+import type { PeerReport } from '../../diagnosis/cluster-report.ts'
+import { startHttp } from '../../cli/http/start-http.ts'
+import { LeaderHistory } from '../leader-history.ts'
+import type { ObservedElection } from '../leader-history.ts'
+import type { Overview } from '../overview.ts'
 import { dashboardPage } from './page.ts'
 
-const view = { query: new URLSearchParams(), heading: '', mayOperate: () => false }
+const view = { query: new URLSearchParams(), heading: '' }
 const nothing: Overview = { at: 0, elections: [], cluster: null, leaderships: [] }
 
 function titleOf(overview: Partial<Overview>): string | undefined {
@@ -41,10 +41,10 @@ test('an old reading gives its age and is never fine, and a store that cannot be
   expect(titleOf({ readFailure: 'ECONNREFUSED' })).toBe('1 problem: cannot read the store')
 })
 
-test('a store is neutral while it holds nothing but the election of doctor', () => {
+test('a store is neutral while it holds nothing but idle elections', () => {
   expect(titleOf({ elections: vacant('mandate-doctor') })).toMatch(/^Nothing is stored: .* prefix$/)
   expect(dashboardPage(nothing, view).body).toContain('class="verdict quiet"')
-  expect(titleOf({ elections: vacant('billing') })).toBe('All fine: 1 election')
+  expect(titleOf({ elections: vacant('billing') })).toBe('Nobody leads: 1 election without candidates')
 })
 
 test('a crash loop explains a vacancy, and gives way to a report of the error or an outage', () => {
@@ -146,7 +146,6 @@ test('if a token is set, the page is served only to requests that carry it', asy
   const refused = await fetch(page)
   expect(refused.status).toBe(401)
   expect(await refused.text()).toContain('<form id="sign-in">')
-  expect((await fetch(`${page}/events`)).status).toBe(401)
   for (const path of ['', '/ui/']) {
     expect((await fetch(server.url + path, { headers: { accept: 'text/html' } })).url).toBe(page)
     expect((await fetch(server.url + path)).redirected).toBe(false)

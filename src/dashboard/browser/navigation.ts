@@ -1,0 +1,39 @@
+/** The filter and the links change the page in place, which keeps the focus and needs no new sign-in. */
+import type { LivePage } from './live-page.ts'
+
+const TYPING_MS = 150
+
+export function enableNavigation(page: LivePage): void {
+  let typing: ReturnType<typeof setTimeout> | undefined
+  document.addEventListener('input', ({ target }) => {
+    if (!(target instanceof HTMLInputElement) || target.form?.id !== 'filter') return
+    clearTimeout(typing)
+    typing = setTimeout(() => {
+      history.replaceState(null, '', `?${new URLSearchParams({ q: target.value })}`)
+      void page.refresh()
+    }, TYPING_MS)
+  })
+  document.addEventListener('submit', (event) => {
+    if (event.target instanceof Element && event.target.id === 'filter') event.preventDefault()
+  })
+  document.addEventListener('click', (event) => {
+    const link = event.target instanceof Element ? event.target.closest('a') : null
+    if (link === null || event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return
+    event.preventDefault()
+    if (link.ariaDisabled !== 'true') void follow(link, page)
+  })
+  addEventListener('popstate', () => {
+    const filter = document.querySelector<HTMLInputElement>('#filter input')
+    if (filter !== null) filter.value = new URLSearchParams(location.search).get('q') ?? ''
+    void page.refresh()
+  })
+}
+
+async function follow(link: HTMLAnchorElement, page: LivePage): Promise<void> {
+  const turnsPage = link.closest('nav') !== null
+  history.pushState(null, '', link.getAttribute('href'))
+  await page.refresh()
+  if (turnsPage) return link.closest('section')?.querySelector('h2')?.scrollIntoView({ block: 'nearest' })
+  scrollTo(0, 0)
+  document.querySelector<HTMLElement>('.back a')?.focus({ preventScroll: true })
+}

@@ -1,0 +1,286 @@
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { HOUR_MS, storePastJobs, type PastJob } from '../../test/support/past-jobs.ts'
+import { refusalOf } from '../../test/support/refusal.ts'
+import { memory } from '../backends/memory.ts'
+import type { Backend } from '../contract/backend.ts'
+import { createElection } from '../election/election.ts'
+import { MandateError } from '../errors.ts'
+import { emptyRecord, withEnd, withStart } from '../jobs/format/record.ts'
+import { createJobs } from '../jobs/index.ts'
+import { createDashboard, readStatus, type Viewer } from './index.ts'
+
+const PAGE = 'http://shop.example/admin/mandate'
+const operator: Viewer = { user: 'ada', may: 'operate' }
+const own = { 'x-requested-with': 'mandate', origin: 'http://shop.example', 'sec-fetch-site': 'same-origin' }
+
+const fine = (job: string): PastJob => ({ job, runs: '..', agoMs: HOUR_MS })
+const failed = (job: string, error = 'SMTP timeout'): PastJob => ({ ...fine(job), runs: '.x', error })
+const decoded = (html: string) =>
+  html.replaceAll(/&#(\d+);/g, (_, code: string) => String.fromCharCode(+code))
+const titleOf = (html: string) => /<title>(.*)</.exec(html)?.[1]
+const rowsIn = (html: string) => [...html.matchAll(/<tr data-key.*?<bdi>(.*?)</g)].map(([, first]) => first)
+
+async function shopWith(jobs: readonly PastJob[]) {
+  const backend = memory()
+  onTestFinished(() => backend.close())
+  if (jobs.length > 0) await storePastJobs(backend, 'shop', jobs)
+  const log: string[] = []
+  const logger = { info: (line: string) => log.push(line), warn: (line: string) => log.push(`warn: ${line}`) }
+  const dashboard = createDashboard({ backend, name: 'shop', logger })
+  const page = async (query = '', viewer = operator) =>
+    (await dashboard.fetch(new Request(`${PAGE}?${query}`), viewer)).text()
+  const post = (query: string, viewer = operator, headers: Record<string, string> = own) =>
+    dashboard.fetch(new Request(`${PAGE}?${query}`, { method: 'POST', headers }), viewer)
+  /** The request of the button with this label. */
+  const button = async (label: string, query = '') => {
+    const found = new RegExp(`data-key="([^"]*)" aria-label="${label}"`).exec(await page(query))
+    return decoded(found?.[1] ?? expect.unreachable(`no button ${label}`))
+  }
+  return { backend, dashboard, log, page, post, button }
+}
+
+/** A store on which each of the seven buttons has something to do. */
+async function busyShop() {
+  const shop = await shopWith([
+    failed('report'),
+    fine('sync'),
+    fine('mail'),
+    { ...fine('export'), runs: '>' },
+  ])
+  const { backend } = shop
+  await createJobs({ name: 'shop', backend }).pause('mail')
+  const leadership = await createElection({ name: 'shop', backend }).campaign()
+  const state = async () => [
+    await backend.memo?.read('shop.jobs.controls', { signal: new AbortController().signal }),
+    leadership.isValid(),
+  ]
+  return { ...shop, state }
+}
+
+describe.each([
+  'Retry: report',
+  'Dismiss: report',
+  'Pause: sync',
+  'Resume: mail',
+  'Cancel run: export',
+  'Run now: sync',
+  'Hand over: shop',
+])('%s', (label) => {
+  test('is refused to a reader, without a login and from another site, and logged for the operator', async () => {
+    const { post, button, state, log } = await busyShop()
+    const [query, before] = [await button(label), await state()]
+    const refused = [
+      post(query, { user: 'bob', may: 'read' }),
+      post(query, { user: 'eve', may: 'nothing' }),
+      ...[undefined, null, ''].map((user) => post(query, { user, may: 'operate' })),
+      post(query, operator, { ...own, 'sec-fetch-site': 'cross-site' }),
+      post(query, operator, { ...own, 'sec-fetch-site': 'same-site' }),
+      post(query, operator, { 'x-requested-with': 'x', origin: 'http://other.example' }),
+      post(query, operator, { origin: own.origin }),
+    ]
+    expect(new Set((await Promise.all(refused)).map(({ status }) => status))).toEqual(new Set([403]))
+    expect(log[0]).toBe("warn: the dashboard has refused a request of 'bob': you may only read")
+    expect(await state()).toEqual(before)
+
+    expect((await post(query)).status).toBe(200)
+    await expect.poll(state).not.toEqual(before)
+    expect(log.at(-1)).toMatch(new RegExp(`^'ada' asked to .* '${label.split(': ')[1]}'`))
+  })
+
+  test('does nothing as a GET, for another name, or without its condition', async () => {
+    const { page, post, button, state } = await busyShop()
+    const [query, before] = [await button(label), await state()]
+    await page(query)
+    expect((await post(query.replace('name=shop', 'name=blog'))).status).toBe(404)
+    expect((await post(query.replace(/&[^&]*$/, ''))).status).toBe(400)
+    expect(await state()).toEqual(before)
+  })
+})
+
+describe('access', () => {
+  test.each(['', 'asset=script', 'name=shop&job=report'])('?%s needs a user who may read', async (query) => {
+    const { dashboard } = await shopWith([failed('report')])
+    const statusFor = async (viewer: unknown) =>
+      (await dashboard.fetch(new Request(`${PAGE}?${query}`), viewer as Viewer)).status
+    const mistakes = [
+      undefined,
+      () => undefined,
+      Promise.resolve(operator),
+      { user: 'ada' },
+      { ...operator, user: {} },
+    ]
+    for (const viewer of mistakes) expect(await statusFor(viewer)).toBe(500)
+    expect(await statusFor({ user: undefined, may: 'operate' })).toBe(403)
+    expect(await statusFor({ user: 'eve', may: 'nothing' })).toBe(403)
+    expect(await statusFor({ user: 'bob', may: 'read' })).toBe(200)
+  })
+
+  test('a reader gets commands in place of buttons', async () => {
+    const { page } = await busyShop()
+    const html = await page('', { user: 'bob', may: 'read' })
+    expect(html).not.toContain('class="action"')
+    expect(html).toContain('<code>mandate job retry shop report</code>')
+  })
+
+  test('a refusal names the proxy that may have caused it', async () => {
+    const { post, button } = await busyShop()
+    const headers = { 'x-requested-with': 'x', origin: own.origin, host: '10.0.0.7:3000' }
+    expect(await (await post(await button('Pause: sync'), operator, headers)).text()).toContain('Host header')
+  })
+
+  test('names, errors, the filter, the user and the nonce stay text, in the page and in the log', async () => {
+    const text = `"'><img src=x>\`&`
+    const { page, post, button, log } = await shopWith([
+      failed(text, `${text}\u202E`),
+      failed(`${text}2`, `${text}\u202E`),
+    ])
+    const viewer = { ...operator, user: `${text}\nforged`, nonce: text }
+    for (const query of [{ q: text }, { name: 'shop', job: text }, { jobs: text }] as Record<
+      string,
+      string
+    >[])
+      expect(await page(new URLSearchParams(query).toString(), viewer)).not.toMatch(/<img|"'|\u202E/)
+    expect((await post(await button('Retry: [^"]*8;'), viewer)).status).toBe(200)
+    expect(log).toEqual([expect.not.stringContaining('\n')])
+  })
+})
+
+test('a handover from an old page spares the successor', async () => {
+  const { backend, post, button } = await shopWith([])
+  const campaign = (id: string) => createElection({ name: 'shop', backend, candidate: { id } }).campaign()
+  await campaign('a')
+  const [next, query] = [campaign('b'), await button('Hand over: shop')]
+  expect(await (await post(`${query}&to=c`)).text()).toContain("'c' is not a standby")
+  await post(query)
+  const successor = await next
+  expect((await post(query)).status).toBe(409)
+  expect(successor.isValid()).toBe(true)
+})
+
+test("the failure of a crontab's command can be dismissed, but not from a page of the run before", async () => {
+  const { backend, page, post, button } = await shopWith([])
+  const started = withStart(emptyRecord('shop'), { tick: 5000, replica: 'a', token: '1', startedAt: 5000 })
+  const to = JSON.stringify(withEnd(started, { outcome: 'failed', endedAt: 6000, error: 'exit code 1' }))
+  await backend.memo?.write('shop', { from: null, to, token: 1n }, { signal: new AbortController().signal })
+  const query = await button('Dismiss: shop')
+  expect((await post(query.replace('tick=5000', 'tick=4000'))).status).toBe(409)
+  expect((await post(query)).status).toBe(200)
+  expect(titleOf(await page())).toBe('All fine: 1 job')
+})
+
+describe('finding things', () => {
+  const many = Array.from({ length: 250 }, (_, at) => fine(`sync-${String(at).padStart(3, '0')}`))
+
+  test('the filter narrows the tables, and leaves the verdict with its problems', async () => {
+    const { backend, page } = await shopWith([...many, failed('report')])
+    await createElection({ name: 'shop', backend, candidate: { id: 'mailer' } }).campaign()
+    const verdictIn = (html: string) => /<section data-key="verdict".*?<\/section>/s.exec(html)?.[0]
+    const verdict = verdictIn(await page())
+    expect(verdict).toContain('SMTP timeout')
+    for (const [q, rows] of Object.entries({
+      'SYNC+249': ['sync-249'],
+      smtp: ['report'],
+      mailer: ['shop'],
+      none: [],
+    })) {
+      const html = await page(`q=${q}`)
+      expect([rowsIn(html), verdictIn(html)]).toEqual([rows, verdict])
+    }
+    expect(titleOf(await page('name=shop&job=sync-001'))).toBe('1 problem: report failed')
+  })
+
+  test('every job is on some page, and a page that does not exist is the nearest one', async () => {
+    const { page } = await shopWith(many)
+    const pages = await Promise.all(Array.from({ length: 13 }, (_, at) => page(`jobs=${at + 1}`)))
+    expect(pages.flatMap(rowsIn)).toEqual(many.map(({ job }) => job))
+    expect(await page('jobs=99')).toContain('Page 13 of 13')
+    expect(await page('jobs=-1')).toContain('Page 1 of 13')
+  })
+
+  test('equal errors are described once, and the list of different ones has an end', async () => {
+    const equal = await shopWith(many.map(({ job }) => failed(job)))
+    expect((await equal.page()).match(/<li .*?<\/li>/g)).toEqual([
+      expect.stringContaining('The same goes for 249 more jobs'),
+    ])
+    const different = await shopWith(many.map(({ job }) => failed(job, job)))
+    expect(await different.page()).toContain('The tables show the other 225.')
+  })
+
+  test('a job has a page with its runs, and the whole of its latest error', async () => {
+    const error = `${'no answer, '.repeat(20)}so it gave up`
+    const { page } = await shopWith([{ ...failed('report', error), runs: '.xx' }])
+    const runs = (await page('name=shop&job=report')).match(/<tr data-key.*?<\/tr>/g)
+    expect(runs).toEqual([error, 'the same error', 'succeeded'].map((text) => expect.stringContaining(text)))
+    expect(await page('name=shop&job=other')).toContain('No such job')
+  })
+})
+
+describe('the store', () => {
+  function spyOnReads(backend: Backend) {
+    vi.useFakeTimers({ toFake: ['performance', 'Date'] })
+    onTestFinished(() => void vi.useRealTimers())
+    return vi.spyOn(backend.memo!, 'read')
+  }
+
+  test('is read as often for ten viewers as for one', async () => {
+    const { backend, page } = await shopWith([fine('sync')])
+    const read = spyOnReads(backend)
+    const readsFor = async (viewers: number): Promise<number> => {
+      read.mockClear()
+      for (let poll = 0; poll < 10 * viewers; poll++) {
+        await page()
+        vi.advanceTimersByTime(2000 / viewers)
+      }
+      return read.mock.calls.length
+    }
+    expect(await readsFor(10)).toBe(await readsFor(1))
+    expect(read).toHaveBeenCalled()
+  })
+
+  test('that fails turns the page red, and a button says that it is safe to repeat', async () => {
+    const { backend, page, post, button, log } = await shopWith([fine('sync')])
+    const read = spyOnReads(backend)
+    const query = await button('Run now: sync')
+    read.mockRejectedValue(new MandateError('BACKEND_UNAVAILABLE', 'ECONNREFUSED', {}))
+    vi.advanceTimersByTime(2000)
+    expect(titleOf(await page())).toMatch(/^\d problems?: cannot read the store/)
+    expect((await post(query)).status).toBe(503)
+    expect(log).toEqual([expect.stringMatching(/^warn: .*safe to repeat: .*ECONNREFUSED/)])
+    expect(await readStatus({ backend, name: 'shop' })).toMatchObject({
+      ok: false,
+      problems: [{ kind: 'backend' }],
+    })
+  })
+})
+
+test('readStatus() has the problems, and is ok once they are repaired', async () => {
+  const { backend, post, button } = await shopWith([failed('report')])
+  const { ok, problems } = await readStatus({ backend, name: 'shop' })
+  expect([ok, problems]).toEqual([
+    false,
+    [
+      {
+        kind: 'job',
+        headline: 'report failed',
+        description: expect.stringContaining('SMTP timeout'),
+        advice: expect.any(String),
+        command: 'mandate job retry shop report',
+        alternative: { advice: expect.any(String), command: 'mandate job dismiss shop report' },
+      },
+    ],
+  ])
+  await post(await button('Dismiss: report'))
+  expect(await readStatus({ backend, name: 'shop' })).toMatchObject({ ok: true, problems: [] })
+  expect(await readStatus({ backend, name: 'shpo' })).toMatchObject({ ok: false })
+})
+
+test.each([
+  ['backend', { backend: 'postgres://db/shop' }],
+  ['name', {}],
+  ['prefix', { name: 'shop', prefix: '/admin' }],
+  ['logger', { name: 'shop', logger: 'info' }],
+])('a mistake in the option %s is refused at once', async (option, given) => {
+  const options = { backend: memory(), ...given } as never
+  expect(() => createDashboard(options)).toThrow(refusalOf(option))
+  await expect(readStatus(options)).rejects.toThrow(refusalOf(option))
+})

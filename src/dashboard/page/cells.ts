@@ -1,0 +1,47 @@
+/** What goes into the cells of a table. */
+import { printable } from '../../input/control-characters.ts'
+import { roughDuration } from '../../input/duration.ts'
+import { markup } from './markup.ts'
+import type { Markup } from './markup.ts'
+
+/** What a badge says. */
+export interface State {
+  readonly tone: 'good' | 'bad' | 'busy' | 'quiet'
+  readonly text: string
+}
+
+/** Text of users. It cannot change the direction of the text around it. */
+export function user(text: string): Markup {
+  return text === '' ? markup`` : markup`<bdi>${printable(text)}</bdi>`
+}
+
+/** Text of users that may have several lines, such as an error. */
+export function lines(text: string): Markup {
+  return markup`${text.split(/\r?\n/).map((line, at) => markup`${at > 0 ? markup`<br>` : ''}${user(line)}`)}`
+}
+
+/** A name. A long one wraps and is never cut, because the names of pods differ only at their ends. */
+export function label(text: string): Markup {
+  return text === '' ? markup`` : markup`<span class="label">${user(text)}</span>`
+}
+
+export function badge({ tone, text }: State): Markup {
+  return markup`<span class="badge ${tone}">${text}</span>`
+}
+
+/** `5 h ago` or `in 3 min`, with the exact time as its tooltip. */
+export function relative(ms: number | null, nowMs: number): Markup {
+  if (ms === null) return markup``
+  const distance = wholeDuration(Math.abs(ms - nowMs))
+  const text = distance === '0 s' ? 'now' : ms < nowMs ? `${distance} ago` : `in ${distance}`
+  return markup`<time datetime="${new Date(ms).toISOString()}" title="${exactTime(ms)}">${text}</time>`
+}
+
+export function exactTime(ms: number): string {
+  return new Date(ms).toISOString().replace(/T(.+)\.\d+Z$/, ' $1 UTC')
+}
+
+/** Without fractions of a second, which would flicker. */
+export function wholeDuration(ms: number | null | undefined): string {
+  return typeof ms === 'number' ? roughDuration(ms).replace(/\.\d s$/, ' s') : ''
+}
