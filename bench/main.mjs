@@ -22,6 +22,7 @@ const benchmarks = {
   cost: { about: 'isValid(), imports, idle CPU and grants per second', seconds: 80 },
   faults: { about: 'how long two processes claim to lead', seconds: 60 },
   spread: { about: 'balance and gaps of a spread', seconds: 140 },
+  dashboard: { about: 'the bytes, requests and event loop time of an open dashboard' },
   detection: { about: 'fixed and adaptive failure detection, simulated' },
   'bully-messages': { about: 'messages per failover of the bully, simulated' },
 }
