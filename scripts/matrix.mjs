@@ -5,6 +5,7 @@ import { copyFileSync, cpSync, readFileSync, rmSync, writeFileSync } from 'node:
 import { join } from 'node:path'
 import { freePorts } from '../dist/src/cli/commands/demo/free-ports.js'
 import { entries } from './entries.mjs'
+import { dashboardInNest, dashboardInNext } from './matrix/dashboard.mjs'
 import { checkInOrder, finish, folder, node, npmInstall, pack, project, root, run } from './matrix/runner.mjs'
 
 const TOOLS = [
@@ -223,6 +224,8 @@ const firstSteps = [
   })),
 ]
 const runtimeSteps = [
+  { name: 'the dashboard in Next.js', check: async () => dashboardInNext(tarball) },
+  { name: 'the dashboard in NestJS', check: async () => dashboardInNest(tarball) },
   { name: 'Jest', check: jest },
   ...BUNDLERS.map((bundler) => ({
     name: `bundled by ${bundler.name}`,
