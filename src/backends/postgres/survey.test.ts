@@ -7,6 +7,7 @@ it.each([
   ['--search-path=pg_catalog,shop', ['shop']],
   [String.raw`-c search_path="My\ ""Shop"",1",\ public`, ['My "Shop",1', 'public']],
   ['-c search_path=old -c SEARCH_PATH=new', ['new']],
+  [`-c search_path=${'ü'.repeat(40)}`, ['ü'.repeat(31)]],
   ['-c search_path=""', []],
   ['-c app.search_path=shop endpoint=ep-1', []],
   [undefined, []],

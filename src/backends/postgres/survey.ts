@@ -1,5 +1,5 @@
 /** Asks the server, in one request, for the facts by which `placement.ts` decides. */
-import { block, nameLiteral } from '../../clients/postgres/sql-text.ts'
+import { block, nameLiteral, SCHEMA_MAX_BYTES } from '../../clients/postgres/sql-text.ts'
 import type { Row } from '../database/sql-rows.ts'
 import type { Survey } from './placement.ts'
 
@@ -65,8 +65,13 @@ export function schemasIn(path: string): string[] {
       ([plain, quoted]) =>
         quoted?.replaceAll('""', '"') ?? plain.replaceAll(/[A-Z]/g, (c) => c.toLowerCase()),
     )
+    .map(truncated)
     .filter((schema) => schema !== '' && !schema.startsWith('pg_'))
 }
+
+/** The server cuts a name after 63 bytes, at the end of a character. Previews are often named after long branches. */
+const truncated = (name: string): string =>
+  name.slice(0, new TextEncoder().encodeInto(name, new Uint8Array(SCHEMA_MAX_BYTES)).read)
 
 /** The `search_path` in startup options such as `-c search_path=shop,\ public`. The last one counts. */
 export function pathInOptions(options: unknown): string | undefined {

@@ -10,7 +10,7 @@ export interface TableName {
   readonly name: string
 }
 
-const SCHEMA_MAX_BYTES = 63
+export const SCHEMA_MAX_BYTES = 63
 const PLAIN_SCHEMA = /^[\p{L}\p{N}_-]+$/u
 const TABLE_NAME = /^(?:(?:"(?<quoted>(?:[^"]|"")+)"|(?<plain>[^."]+))\.)?(?<name>[a-z_][a-z0-9_]{0,62})$/
 

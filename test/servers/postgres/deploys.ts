@@ -52,6 +52,7 @@ const hook = (path: string, address: 'url' | 'pooled' = 'url'): Database => {
   return (site) => site.pool(site[address], { path })
 }
 
+const LONG_NAME = 'preview_of_a_long_branch_'.repeat(3)
 const ROLE_PATH = 'ALTER ROLE app IN DATABASE DB SET search_path = main;'
 
 // prettier-ignore
@@ -64,6 +65,7 @@ const DEPLOYS: readonly Deploy[] = [
   { setup: 'an option that names public', running: plain, next: option('public,shop'), outcome: 'one leader' },
   { setup: 'an option that spells out the default path', running: plain, next: option('"$user",public'), outcome: 'one leader' },
   { setup: 'a tenant whose tables exist beside those in public', sql: tablesIn('public', 'shop'), running: option('shop,public'), next: option('shop,public'), outcome: 'one leader' },
+  { setup: 'the same option, with a name that the server truncates', sql: schemas(LONG_NAME), running: option(LONG_NAME), next: option(`${LONG_NAME},public`), outcome: 'one leader' },
   { setup: "the same path in a pool's hook", running: hook('shop'), next: hook('shop'), outcome: 'one leader' },
   { setup: "a pool's hook that chooses between two sets", sql: tablesIn('public', 'shop'), running: hook('shop'), next: hook('shop'), outcome: 'one leader' },
   { setup: "a pool's hook that overrides its option", sql: tablesIn('shop'), running: hook('shop'), next: (site) => site.pool(site.url, { options: '-c search_path=acme', path: 'shop' }), outcome: 'one leader' },

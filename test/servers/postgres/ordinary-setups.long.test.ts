@@ -134,6 +134,32 @@ it("doctor does not object to a tenant's set of tables", async () => {
   expect((await postgresFacts(`${server.url}?options=-c%20search_path%3Done`)).problems).toEqual([])
 })
 
+it("doctor warns if a tenant's tables are beside those in public, which may be the same application's", async () => {
+  await server.run(`${schemas('split')} ${postgresSchema('split.both')} ${postgresSchema('public.both')}`)
+  expect(await postgresFacts(`${server.url}?options=-c%20search_path%3Dsplit`, 'both')).toMatchObject({
+    problems: [],
+    warnings: [{ found: expect.stringContaining('split, public') }],
+  })
+})
+
+it('a role that may not read the settings still finds its tables', async () => {
+  await server.run('CREATE DATABASE hardened OWNER app')
+  await poolOf(`postgres://mandate@${server.address}/hardened`).query('REVOKE ALL ON pg_settings FROM PUBLIC')
+  const backend = postgres({ database: `postgres://app@${server.address}/hardened` })
+  onTestFinished(() => backend.close())
+  expect(await createElection({ name: 'billing', backend }).tryCampaign()).toMatchObject({ won: true })
+})
+
+it('a role that may not connect is offered no SQL, because nothing says where its tables belong', async () => {
+  await server.run('CREATE DATABASE closed')
+  await server.run('REVOKE CONNECT ON DATABASE closed FROM PUBLIC')
+  const backend = postgres({ database: `postgres://app@${server.address}/closed` })
+  onTestFinished(() => backend.close())
+  await expect(createElection({ name: 'billing', backend }).campaign()).rejects.toThrow(
+    /^[^\n]*CONNECT on the database to the user of this process$/,
+  )
+})
+
 it('a migration has no $, which Sequelize and String.replace() would rewrite, and keeps a placeholder', () => {
   expect(postgresSchema('ops.mandate')).not.toContain('$')
   expect(postgresSchema('${schema}.mandate')).toContain('CREATE TABLE IF NOT EXISTS ${schema}.mandate_store')
