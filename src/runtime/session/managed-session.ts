@@ -22,6 +22,7 @@ import type {
   SessionTicket,
 } from '../../contract/backend.ts'
 import type { Instant } from '../../seams/clock.ts'
+import { orAborted } from '../../waiting/abort.ts'
 import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { deferred } from '../../waiting/deferred.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
@@ -178,7 +179,9 @@ export class ManagedSession implements Session {
     this.#observations.closeAll()
     if (releasesFirst && !this.#isOver) await this.#answer(Promise.all(this.#releasing.values()), o)
     this.#stop()
-    await this.#closeDriver(o)
+    // A driver may finish a request that it has queued, but a caller that has given up does not wait for that.
+    const closed = this.#closeDriver(o)
+    await (o.signal === undefined ? closed : orAborted(closed, o.signal))
   }
 
   #closeDriver(o: Cancellable, report = this.#host.report): Promise<boolean> {
