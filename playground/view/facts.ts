@@ -13,8 +13,7 @@ export interface Lease {
 
 export interface PeerFacts {
   readonly id: string
-  /** `silent`: it does not answer, for an unknown reason. */
-  readonly life: 'running' | 'paused' | 'dead' | 'silent'
+  readonly life: 'running' | 'paused' | 'dead'
   /** In the words of its protocol. */
   readonly role: string
   /** Term, ballot or epoch, such as `term 3`. */
@@ -63,7 +62,7 @@ export interface ResourceFacts {
 /** A state of a peer that lasted for a while. */
 export interface Span {
   readonly peer: number
-  readonly kind: 'leads' | 'paused' | 'dead' | 'silent'
+  readonly kind: 'leads' | 'paused' | 'dead'
   readonly colour: number
   readonly fromMs: number
   toMs: number

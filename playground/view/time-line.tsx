@@ -3,6 +3,8 @@ import type { Mark, Span } from './facts.ts'
 import { colourClass } from './peer.tsx'
 
 const WIDTH = 1000
+/** The time between two lines. */
+const TICK_MS = 1000
 const ROW = 12
 
 export interface TimeLineProps {
@@ -13,14 +15,12 @@ export interface TimeLineProps {
   /** The shown range of time. */
   readonly fromMs: number
   readonly toMs: number
-  /** Between two lines. @default 1000 */
-  readonly tickMs?: number
   /** Absent: there is no slider. */
   readonly onSeek?: ((ms: number) => void) | undefined
 }
 
 export function TimeLine(props: TimeLineProps) {
-  const { peers, spans, marks, nowMs, fromMs, toMs, tickMs = 1000, onSeek } = props
+  const { peers, spans, marks, nowMs, fromMs, toMs, onSeek } = props
   const x = (ms: number): number => (WIDTH * Math.max(0, ms - fromMs)) / (toMs - fromMs)
   const height = ROW * peers.length
   return (
@@ -37,8 +37,8 @@ export function TimeLine(props: TimeLineProps) {
           {peers.map((id, row) => (
             <line key={id} class="row" x2={WIDTH} y1={ROW * (row + 0.5)} y2={ROW * (row + 0.5)} />
           ))}
-          {Array.from({ length: Math.floor(toMs / tickMs) }, (_, tick) => (
-            <line key={tick} class="tick-line" x1={x(tickMs * tick)} x2={x(tickMs * tick)} y2={height} />
+          {Array.from({ length: Math.floor(toMs / TICK_MS) }, (_, tick) => (
+            <line key={tick} class="tick-line" x1={x(TICK_MS * tick)} x2={x(TICK_MS * tick)} y2={height} />
           ))}
           {spans.map(({ peer, kind, colour, ...span }) => (
             <rect
