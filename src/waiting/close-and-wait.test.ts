@@ -164,6 +164,19 @@ describe('close() waits for the work', () => {
     expect(String(a.failures[0]?.error)).toContain('does the work or onLost await a shutdown that began elsewhere?')
   })
 
+  it('and names the cause if a key awaits a shutdown that another key has begun', async () => {
+    const { cluster, a, options } = scene()
+    const [spread, outage] = [createSpread(options), deferred<void>()]
+    let shuttingDown: Promise<void> | undefined
+    spread.setKeys(['acme', 'globex'])
+    void spread.lead(() => outage.promise.then(() => (shuttingDown ??= spread.close())))
+    await cluster.until(() => spread.state.ledKeys === 2)
+    outage.resolve()
+    await cluster.advance(10 * LEASE_MS)
+    const hints = a.failures.filter(({ error }) => String(error).includes('a shutdown that began elsewhere'))
+    expect(hints).toHaveLength(1)
+  })
+
   it('of another election, if an abort listener closes their backend', async () => {
     const { cluster, a, events, slow } = scene()
     const [first, second] = [a.election('first'), a.election('second')]
