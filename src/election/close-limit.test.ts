@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest'
+import { scene } from '../../test/support/database/scene.ts'
 import { createElection, type Leadership } from '../index.ts'
 import { createJobs } from '../jobs/index.ts'
 import { createSpread } from '../spread/index.ts'
+import { advanceUntil } from '../testing/manual-clock.ts'
 import { testCluster } from '../testing/test-cluster.ts'
+import { deferred } from '../waiting/deferred.ts'
 import { pause } from '../waiting/pause.ts'
 import type { ElectionOptions } from './options.ts'
 
@@ -58,6 +61,23 @@ describe.each(Object.entries(STARTS))('close() of %s', (_, start) => {
     expect(afterWorkMs).toBeGreaterThanOrEqual(LEASE_MS)
     expect(afterWorkMs).toBeLessThan(LEASE_MS + 50)
     expect(timeouts).toMatchObject([{ error: { code: 'TIMEOUT', details: { afterMs: LEASE_MS } } }])
+  })
+
+  it('does not wait for the requests that are queued for a silent database', async () => {
+    const { clock, start: startProcess, within } = scene()
+    const a = startProcess('a', LEASE_MS)
+    const stopped = deferred<void>()
+    let isWorking = false
+    const close = start({ name: 'shop', backend: a.backend, logger: false }, async ({ lost }) => {
+      isWorking = true
+      await lost
+      stopped.resolve()
+    })
+    expect(await advanceUntil(clock, () => isWorking, 60_000)).toBe(true)
+    a.fate = () => ({ losesReply: true })
+    const closed = close()
+    await within(STOP_MS, stopped.promise)
+    await expect(within(LEASE_MS + 50, closed)).resolves.toBeUndefined()
   })
 
   it('does not give up on a store that answers', async () => {
