@@ -29,6 +29,7 @@ const SINCE = {
   endedSchedules: '0.11.0',
   fullLists: '0.11.0',
   spreadDismissals: '0.11.0',
+  spreadNames: '0.12.0',
 }
 
 export function has(version: string, feature: keyof typeof SINCE): boolean {

@@ -168,6 +168,16 @@ const spreadDismissals: Story = async ({ expect, deployment, release, old }) => 
   return async (replica) => expect(await replica.call('isDismissed', 'retired')).toBe(true)
 }
 
+/** A spread leaves a memo behind, by which its name is known after the store has forgotten its elections. */
+const spreadNames: Story = async ({ expect, deployment, old }) => {
+  await old.call('retireSpread', 'stopped')
+  return async () => {
+    const dismiss = (name: string) => deployment.mandate(checkout, 'spread', 'dismiss', name)
+    expect(await dismiss('stopped')).toMatchObject({ code: 0 })
+    expect(await dismiss('mistyped')).toMatchObject({ code: 1 })
+  }
+}
+
 /** Fills Raft's log until each peer has replaced it with a snapshot, which then holds all earlier stories. */
 async function compact({ deployment, old }: Scene): Promise<void> {
   const sizes = new Map(peerIds.map((peer) => [peer, 0]))
@@ -214,10 +224,11 @@ const STORIES = [
   ['endedSchedules', endedSchedules],
   ['fullLists', fullLists],
   ['spreadDismissals', spreadDismissals],
+  ['spreadNames', spreadNames],
 ] as const
 
 /** In these the CLI leads an election. With bully only peers can lead, and the replicas are all three of them. */
-const LED_BY_THE_CLI = [commands, dismissals, spreadDismissals]
+const LED_BY_THE_CLI = [commands, dismissals, spreadDismissals, spreadNames]
 
 describe.each(testedVersions)('the checkout opens what %s has stored', (version) => {
   let release: Build
