@@ -2,6 +2,18 @@ import { describe, expect, it } from 'vitest'
 import { forbidden, LEASE_MS, ScriptedStore } from '../../../test/support/scripted-store.ts'
 
 describe('a session', () => {
+  it('waits for a driver that is slow to close, but only until its caller gives up', async () => {
+    const store = new ScriptedStore({ close: () => new Promise(() => undefined) })
+    const caller = new AbortController()
+    let isClosed = false
+    void store.session.close(caller).then(() => (isClosed = true))
+    await store.pass(2 * LEASE_MS)
+    expect(isClosed).toBe(false)
+    caller.abort()
+    await store.pass(0)
+    expect(isClosed).toBe(true)
+  })
+
   it('ends if it is forbidden to release an election, so that another candidate can lead it', async () => {
     const store = new ScriptedStore({ release: forbidden })
     const candidacy = await store.win(1n)
