@@ -100,7 +100,9 @@ describe('close() returns after just over a lease to work that', () => {
     const { cluster, a, options } = scene()
     const shop = createJobs(options)
     await cluster.run(shop.run('invoices', cluster.clock.wallMs(), shop.close), 2 * LEASE_MS)
-    expect(a.failures).toMatchObject([{ during: "work of election 'shop.job.invoices'", error: { code: 'TIMEOUT' } }])
+    expect(a.failures).toMatchObject([
+      { during: "work of election 'shop.job.invoices'", error: { code: 'TIMEOUT' } },
+    ])
   })
 
   it.each([LEASE_MS / 2, 4 * LEASE_MS])(
@@ -161,7 +163,9 @@ describe('close() waits for the work', () => {
     await cluster.run(election.start({ onLost: shutDown }))
     void shutDown()
     await cluster.advance(10 * LEASE_MS)
-    expect(String(a.failures[0]?.error)).toContain('does the work or onLost await a shutdown that began elsewhere?')
+    expect(String(a.failures[0]?.error)).toContain(
+      'does the work or onLost await a shutdown that began elsewhere?',
+    )
   })
 
   it('and names the cause if a key awaits a shutdown that another key has begun', async () => {
