@@ -29,7 +29,7 @@ async function setUp({ hasToken = true } = {}) {
       ready: () => undefined,
       metrics: () => [],
       overview: () => ({ at: 0, elections: [], cluster: null, leaderships: [] }),
-      operated: { pressed: () => undefined, backend, election: 'billing' },
+      operated: { requested: () => undefined, backend, election: 'billing' },
       failed: (error) => expect.unreachable(String(error)),
     },
   )

@@ -1,6 +1,7 @@
 /** One line that says whether anything is wrong. It is also the title of the page. */
 import { counted, type Problem } from '../../diagnosis/problems.ts'
 import { isEmptyStore, PREFIX_HINT } from '../../diagnosis/store-reader.ts'
+import { formatName } from '../../input/election-name.ts'
 import type { Overview } from '../overview.ts'
 import { wholeDuration } from './cells.ts'
 
@@ -67,7 +68,7 @@ function contentsOf({ elections, jobs = [], spreads = [], cluster }: Overview): 
     some(spreads.length, 'spread'),
     leader === undefined
       ? some(elections.length, 'election') + ofWhich(idle, 'idle')
-      : `${leader} leads ${elections[0]?.name}`,
+      : `${leader} leads ${formatName(elections[0]?.name ?? '')}`,
     some(cluster?.peers.length ?? 0, 'peer'),
   ]
   return parts.filter((part) => part !== '').join(', ') || 'no jobs'
