@@ -200,7 +200,7 @@ test('a page that no script updates loses its colour, and one whose login has en
     .toBe('grayscale(1)')
 })
 
-/** The picture `buttons-1280-light.png` is the one in the README. */
+/** The README has the picture `buttons-1280-light.png`, without the peers. */
 test('the list and the page of a job fit a phone, and the way back keeps the filter', async () => {
   const { backend, open } = await deployment()
   const smtp = 'connect ETIMEDOUT smtp.internal:587'

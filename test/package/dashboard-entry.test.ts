@@ -5,25 +5,24 @@ import { entries } from '../../scripts/entries.mjs'
 
 const lib = resolve(import.meta.dirname, '../../lib')
 
-/** The folders of `src/` whose code an entry of the build can load, even lazily. The bundler marks each file's code. */
-function foldersOf(module: string): ReadonlySet<string> {
+/** All code of the build that this module can load, even lazily. */
+function codeOf(module: string): string {
   const files = new Set([join(lib, `${module}.js`)])
-  const folders = new Set<string>()
+  let all = ''
   for (const file of files) {
     const code = readFileSync(file, 'utf8').replaceAll(/\/\*\*[^]*?\*\//g, '')
-    for (const [, folder = ''] of code.matchAll(/^\/\/#region src\/(\w+)\//gm)) folders.add(folder)
     for (const [, path = ''] of code.matchAll(/(?:from |import ?\(?)"(\.[^"]+\.js)"/g))
       files.add(join(dirname(file), path))
+    all += code
   }
-  return folders
+  return all
 }
 
 test('only mandate/dashboard loads the dashboard and the diagnosis, and no entry loads the CLI', () => {
-  const loaders = (folder: string): string[] =>
-    entries.filter(({ module }) => foldersOf(module).has(folder)).map(({ specifier }) => specifier)
-  expect(['dashboard', 'diagnosis', 'cli'].map(loaders)).toEqual([
-    ['mandate/dashboard'],
-    ['mandate/dashboard'],
-    [],
-  ])
+  const modules = [...entries.map(({ module }) => module), 'cli/main']
+  const codes = modules.map(codeOf)
+  const loadersOf = (name: string) => modules.filter((_, at) => codes[at]?.includes(`function ${name}(`))
+  expect(loadersOf('dashboardPage')).toEqual(['dashboard/index', 'cli/main'])
+  expect(loadersOf('problemsIn')).toEqual(['dashboard/index', 'cli/main'])
+  expect(loadersOf('startHttp')).toEqual(['cli/main'])
 })
