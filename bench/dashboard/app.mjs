@@ -1,5 +1,6 @@
 // An application that only mounts the dashboard. On each message it reports the longest turn of its event loop.
 import { once } from 'node:events'
+import { readFileSync } from 'node:fs'
 import { createServer } from 'node:http'
 import { createDashboard } from 'mandate/dashboard'
 import { backendFromUrl } from 'mandate/url'
@@ -10,14 +11,14 @@ const server = createServer(
 )
 await once(server.listen(0, '127.0.0.1'), 'listening')
 
-const cpuMs = () => (process.cpuUsage().user + process.cpuUsage().system) / 1000
-let last = { cpuMs: cpuMs(), atMs: performance.now() }
+/** The time that the main thread has run, without other processes or the compiler's threads. It needs Linux. */
+const cpuMs = () => Number(readFileSync('/proc/thread-self/schedstat', 'utf8').split(' ')[0]) / 1e6
+let lastMs = cpuMs()
 let longestMs = 0
 setInterval(() => {
-  const now = { cpuMs: cpuMs(), atMs: performance.now() }
-  // The time on the clock includes that of other processes, and the CPU time that of the compiler's threads.
-  longestMs = Math.max(longestMs, Math.min(now.cpuMs - last.cpuMs, now.atMs - last.atMs))
-  last = now
+  const nowMs = cpuMs()
+  longestMs = Math.max(longestMs, nowMs - lastMs)
+  lastMs = nowMs
 }, 1)
 process.on('message', () => {
   process.send(longestMs)

@@ -10,7 +10,7 @@ import { stores, withServer } from '../servers/stores.mjs'
 
 const { quick } = readOptions({ quick: { type: 'boolean' } }, 'npm run bench -- dashboard [--quick]')
 const POLL_MS = 2000
-const POLLS = quick ? 1 : 10
+const POLLS = quick ? 1 : 8
 /** The dashboard gives its connection back within this time. */
 const IDLE_AFTER_MS = 4000
 const SCENES = [
