@@ -31,6 +31,9 @@ const announce = template(ANNOUNCE)
 /** All guards share what they have learnt about a connection. */
 const directClients = new WeakSet<PostgresClient>()
 
+/** The latest check of each client that takes one statement at a time. It never rejects. */
+const latestChecks = new WeakMap<PostgresClient, Promise<unknown>>()
+
 export interface CheckRequest {
   readonly client: PostgresClient
   readonly fence: Fence
@@ -57,7 +60,7 @@ export class Checker {
     const { processID } = fieldsOf(client)
     const joinsBegin = begins && directClients.has(client)
     if (begins && !joinsBegin) await client.query('BEGIN', [])
-    if (typeof processID !== 'number') return this.#acceptsStandalone(request)
+    if (typeof processID !== 'number') return inTurn(client, () => this.#acceptsStandalone(request))
     const { full, short, direct } = this.#statements
     const withVerdict = (block: string): string => `${announce(fence)}; ${block}; ${READ_VERDICT}`
     let opening = joinsBegin ? 'BEGIN; ' : ''
@@ -101,6 +104,16 @@ export class Checker {
     if (await isNoted('refused')) return false
     throw noVerdict()
   }
+}
+
+/**
+ * A transaction may check several fences at once, as with `Promise.all()`. They share its settings, so if their statements
+ * were interleaved, one token would be checked twice and another not at all.
+ */
+function inTurn(client: PostgresClient, check: () => Promise<boolean>): Promise<boolean> {
+  const result = latestChecks.get(client)?.then(check) ?? check()
+  latestChecks.set(client, Promise.allSettled([result]))
+  return result
 }
 
 /** The token may well be valid, so this must not pass for a lost leadership. */

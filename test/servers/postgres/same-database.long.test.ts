@@ -60,6 +60,24 @@ describe('the guard beside the election', () => {
     await election.close()
   })
 
+  it.each([
+    ['one wrapper', ['fulfilled', 'fulfilled'], 'COMMIT'],
+    ['two wrappers', ['fulfilled', 'rejected'], 'ROLLBACK'],
+  ])('leaves no token unchecked if two checks overlap through %s', async (wrappers, statuses, end) => {
+    const elections = [candidate(`left of ${wrappers}`), candidate(`right of ${wrappers}`)] as const
+    const [left, right] = [fenceOf(await elections[0].campaign()), fenceOf(await elections[1].campaign())]
+    const one = { query: (text: string) => client.query(text) }
+    const other = wrappers === 'one wrapper' ? one : { ...one }
+    const transaction = async (first: typeof left) => {
+      await client.query('BEGIN')
+      const results = await Promise.allSettled([guard.check(one, first), guard.check(other, right)])
+      return { statuses: results.map(({ status }) => status), end: (await client.query('COMMIT')).command }
+    }
+    expect(await transaction({ ...left, token: left.token - 1n })).toMatchObject({ end: 'ROLLBACK' })
+    expect(await transaction(left)).toEqual({ statuses, end })
+    await Promise.all(elections.map((election) => election.close()))
+  })
+
   it('refuses new transactions of a leader whose resignation waits for an open one', async () => {
     const patient = postgresGuard({ elections: 'mandate', idleMs: 0 })
     const [first, second] = [candidate('busy'), candidate('busy')]
