@@ -122,8 +122,16 @@ test('only the operator has buttons, the log names the requests, and a replaced 
   await page.getByRole('button', { name: 'Sign out' }).click()
 
   await signIn(page, operator)
-  await page.getByRole('button', { name: 'Hand over: mailer' }).click()
-  await page.getByRole('dialog').getByRole('button', { name: 'Hand over' }).click()
+  const handOver = async (): Promise<void> => {
+    await page.getByRole('button', { name: 'Hand over: mailer' }).click()
+    await page.getByRole('dialog').getByRole('button', { name: 'Hand over' }).click()
+  }
+  // This is how a request is refused over plain HTTP, behind a proxy that changes its Host header.
+  const refusal = { status: 403, contentType: 'application/json', body: await refused[2].text() }
+  await page.route(/action=hand-over/, (route) => route.fulfill(refusal), { times: 1 })
+  await handOver()
+  await page.getByRole('status').filter({ hasText: 'a proxy has changed its Host header' }).waitFor()
+  await handOver()
   await page.getByRole('row', { name: /^mailer led web-1/ }).waitFor({ state: 'detached' })
   await page.getByRole('link', { name: 'sync' }).click()
   await page.getByRole('heading', { name: /^Recent runs/ }).waitFor()

@@ -48,8 +48,17 @@ export async function post(query: URLSearchParams): Promise<Result> {
     const answer = await fetch(urlOf(`?${query}`), { method: 'POST', headers, redirect: 'error', signal })
     const isOwn = answer.headers.get('content-type')?.startsWith('text/plain') === true
     if (isOwn) return { isDone: answer.ok, text: await answer.text() }
-    return { isDone: false, text: `The request was answered with status ${answer.status}. Reload the page.` }
+    const text =
+      (await refusalIn(answer)) ?? `The request was answered with status ${answer.status}. Reload the page.`
+    return { isDone: false, text }
   } catch {
     return { isDone: false, text: 'There was no answer. It is safe to press the button again.' }
   }
+}
+
+/** The server of a command refuses in JSON, and its reason may name the proxy that is at fault. */
+async function refusalIn(answer: Response): Promise<string | undefined> {
+  const body: unknown = await answer.json().catch(() => undefined)
+  const { schemaVersion, error } = Object(body) as Readonly<Record<string, unknown>>
+  return schemaVersion === 1 && typeof error === 'string' ? `The request has failed: ${error}` : undefined
 }
