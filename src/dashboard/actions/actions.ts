@@ -73,9 +73,13 @@ export class Actions {
     checkElectionName(action.name)
     if (!this.covers(action.name)) return unchanged(404, 'this dashboard does not cover that name')
     const disconnect = keepConnected(backend)
-    const requesting = action.type === 'hand-over' ? this.#handOver(action) : requestForJob(backend, action)
-    const refusal = await requesting.finally(disconnect)
-    return refusal === undefined ? message(200, DONE[action.type]) : unchanged(409, refusal)
+    try {
+      const requesting = action.type === 'hand-over' ? this.#handOver(action) : requestForJob(backend, action)
+      const refusal = await requesting
+      return refusal === undefined ? message(200, DONE[action.type]) : unchanged(409, refusal)
+    } finally {
+      await disconnect()
+    }
   }
 
   /** The leader compares the token, so the request cannot reach a later leadership. */
