@@ -14,6 +14,7 @@ export default {
     'src/dashboard/browser/main.ts',
     'test/chaos/main.ts',
     'test/upgrade/replica.ts',
+    'test/servers/fixtures/stopping-programs.mjs',
     'scripts/matrix/other-runtime.mjs',
     'scripts/newest.mjs',
     'scripts/newest/checks.mjs',
