@@ -1,8 +1,9 @@
 // `npm run servers [etcd …] [--json]`: finds the real servers that tests use, on PATH or in .cache/servers, or fetches them
 // there from Debian or conda-forge. Needs no root and installs nothing. Tests use what this left, see test/servers/.
 // `--missing NAME …` only prints which of these are not here.
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
+import { cache } from './servers/cached.mjs'
 import { clientGo } from './servers/client-go.mjs'
 import { condaServers } from './servers/conda.mjs'
 import { consul } from './servers/consul.mjs'
@@ -48,8 +49,6 @@ const kinds = [
 ]
 
 export const serverNames = kinds.filter(({ onRequest }) => !onRequest).map(({ name }) => name)
-
-const cache = join(resolve(fileURLToPath(import.meta.url), '../..'), '.cache/servers')
 
 /** What is there now, or the other server that TEST_SERVER names. @param {string} name @returns {FoundServer | undefined} */
 export function findServer(name) {

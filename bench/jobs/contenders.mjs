@@ -1,5 +1,5 @@
 // The schedulers that are compared. bench/README.md explains their settings.
-import { fileURLToPath } from 'node:url'
+import { cache } from '../../scripts/servers/cached.mjs'
 import { condaServer } from '../../scripts/servers/conda.mjs'
 import { requireAlternative } from '../harness/alternatives.mjs'
 import { until } from '../harness/processes.mjs'
@@ -70,8 +70,7 @@ export const contenders = {
 export function nodeForQueues() {
   if (process.versions.node.localeCompare('22.18', 'en', { numeric: true }) >= 0) return process.execPath
   const node = condaServer({ name: 'nodejs', wanted: 'nodejs=24', programs: { node: 'bin/node' } })
-  const where = { cache: fileURLToPath(new URL('../../.cache/servers', import.meta.url)) }
-  return (node.find(where) ?? node.fetch(where)).programs.node
+  return (node.find({ cache }) ?? node.fetch({ cache })).programs.node
 }
 
 function mandate(store, second) {

@@ -1,6 +1,24 @@
 // Folders of fetched programs: `.cache/servers/NAME-VERSION`. A folder under that name is complete.
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { fileURLToPath } from 'node:url'
+
+const checkout = fileURLToPath(new URL('../..', import.meta.url))
+
+/**
+ * The folder that servers are fetched into. When root runs the tests, they start the databases as `nobody`. That user
+ * cannot run a program below a private folder such as /root, so the servers of such a checkout are kept outside it.
+ */
+export const cache =
+  process.getuid?.() === 0 && !othersCanEnter(checkout)
+    ? '/var/cache/mandate-servers'
+    : join(checkout, '.cache/servers')
+
+/** @param {string} folder @returns {boolean} */
+function othersCanEnter(folder) {
+  const parent = dirname(folder)
+  return (statSync(folder).mode & 0o001) !== 0 && (parent === folder || othersCanEnter(parent))
+}
 
 /**
  * The newest version that was fetched under this name.
