@@ -103,9 +103,9 @@ export function checkCommonJsTypes(root, { consumer }, typescript) {
   ])
   writeFileSync(join(consumer, 'consumer.cts'), `${lines.join('\n')}\n`)
   const compilerOptions = {
-    target: 'es2023',
+    target: 'es2026',
     module: 'nodenext',
-    lib: ['es2023', 'esnext.disposable'],
+    lib: ['es2026', 'esnext.disposable'],
     types: ['node'],
     typeRoots: [join(root, 'node_modules/@types')],
     strict: true,

@@ -2,10 +2,7 @@ import { once } from 'node:events'
 import { shutdownSignal } from 'mandate'
 import { postgres } from 'mandate/postgres'
 import { createJobs } from 'mandate/jobs'
-import * as pgBoss from 'pg-boss'
-
-// Up to version 10, the class is the default export.
-const PgBoss = pgBoss.PgBoss ?? pgBoss.default
+import { PgBoss } from 'pg-boss'
 
 const url = process.env.DATABASE_URL ?? 'postgres://app@127.0.0.1/shop'
 const boss = new PgBoss({ connectionString: url, schedule: false })

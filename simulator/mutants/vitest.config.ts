@@ -15,8 +15,8 @@ export default defineConfig({
       name: 'planted-bug',
       enforce: 'pre',
       // The module with the bug must neither come from the cache nor get into it.
-      configureVitest: ({ experimental_defineCacheKeyGenerator: defineKey }) =>
-        defineKey(({ id }) => (id === planted ? false : undefined)),
+      configureVitest: ({ defineCacheKeyGenerator }) =>
+        defineCacheKeyGenerator(({ id }) => (id === planted ? false : undefined)),
       transform: (code, id) => (mutant !== null && id === planted ? plant(mutant, code) : undefined),
     },
   ],
@@ -28,6 +28,7 @@ export default defineConfig({
     hookTimeout: 180_000,
     expect: { poll: { timeout: 10_000 } },
     // Hundreds of runs load the same modules.
-    experimental: { fsModuleCache: true, fsModuleCachePath: join(root, '.cache/mutants/modules') },
+    fsModuleCache: true,
+    fsModuleCachePath: join(root, '.cache/mutants/modules'),
   },
 })

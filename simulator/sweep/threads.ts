@@ -19,7 +19,7 @@ export class SimulatorThread implements SeedWorker {
     this.#options = options
     this.#worker = new Worker(new URL('simulate.worker.js', import.meta.url))
     this.#worker.on('message', (message: FromWorker) => this.#waiting?.take(message))
-    this.#worker.on('error', (error) => this.#fail(error))
+    this.#worker.on('error', (error: Error) => this.#fail(error))
     this.#worker.on('exit', () => this.#fail(new Error('the thread ended')))
   }
 

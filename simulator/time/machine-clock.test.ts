@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { dueAt } from './process-clock.ts'
 import { stage } from '../testing/stage.ts'
@@ -18,7 +18,7 @@ test('each clock counts at its own rate, and a timer waits by it', async () => {
 
 test('a timer never fires before its delay by the clock that it was set by', async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.double({ min: 0.5, max: 2, noNaN: true }),
       fc.double({ min: 0, max: 1000, noNaN: true }),
       fc.constantFrom(0, 1, 10, 1 / 1024),

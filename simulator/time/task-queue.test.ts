@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Task, TaskQueue } from './task-queue.ts'
 
@@ -21,8 +21,8 @@ function takenFrom(queue: TaskQueue): Task[] {
   return taken
 }
 
-test('returns tasks by their time, and then in the order in which they were added', () => {
-  fc.assert(
+test('returns tasks by their time, and then in the order in which they were added', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 20 })), (times) => {
       const queue = new TaskQueue()
       times.forEach((at, index) => queue.put(new Named(index), at))
@@ -34,8 +34,8 @@ test('returns tasks by their time, and then in the order in which they were adde
   )
 })
 
-test('keeps all tasks in order while others are added and taken', () => {
-  fc.assert(
+test('keeps all tasks in order while others are added and taken', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.integer({ min: 0, max: 9 }))), (steps) => {
       const queue = new TaskQueue()
       const model: { at: number; index: number }[] = []

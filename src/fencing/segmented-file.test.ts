@@ -12,7 +12,7 @@ import { open, type FileHandle } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { crc32 } from 'node:zlib'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { segmentFolder } from './segment-folder.ts'
 import { decodeSegment, encodeLine, encodeSeal } from './segment-format.ts'
@@ -422,7 +422,7 @@ const actors = fc
 describe('with any interleaving of operations, and leaders that are killed at any point', () => {
   it('the ledger has every confirmed line, no refused one, and no gap in the numbers', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.scheduler(), actors, async (scheduler, cast) => {
+      fc.property(fc.scheduler(), actors, async (scheduler, cast) => {
         const segments = new MemorySegments(scheduler)
         const history: History = { confirmed: [], refused: [] }
         const snapshots: string[][] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { grantorSilenceMs, holderValidityMs } from './deadline.ts'
 
@@ -25,8 +25,8 @@ function gapMs(s: Setting, holderRate: number, grantorRate: number): number {
 }
 
 describe('holder and grantor', () => {
-  it('never overlap in true time while both clocks keep to the permitted drift', () => {
-    fc.assert(
+  it('never overlap in true time while both clocks keep to the permitted drift', async () => {
+    await fc.assert(
       fc.property(settings, (s) => {
         const rate = (place: number) => 1 + place * s.maxClockDrift
         expect(gapMs(s, rate(s.holder), rate(s.grantor))).toBeGreaterThanOrEqual(-1e-6)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { assignSlots, settledSeats } from './assignment.ts'
 import type { Situation } from './assignment.ts'
@@ -36,27 +36,27 @@ function loadsOf(seats: readonly number[], owners: readonly number[], weights: r
   return seats.map((seat) => keysWhere(weights, (slot) => owners[slot] === seat))
 }
 
-function forAll<T>(values: fc.Arbitrary<T>, check: (value: T) => void): void {
-  fc.assert(fc.property(values, check), RUNS)
+async function forAll<T>(values: fc.Arbitrary<T>, check: (value: T) => void): Promise<void> {
+  await fc.assert(fc.property(values, check), RUNS)
 }
 
 describe('assignSlots', () => {
-  it('gives every slot to a live seat', () => {
-    forAll(situations, (situation) => {
+  it('gives every slot to a live seat', async () => {
+    await forAll(situations, (situation) => {
       const owners = assignSlots(situation)
       expect(owners.filter((seat) => situation.seats.includes(seat))).toHaveLength(SLOT_COUNT)
     })
   })
 
-  it('changes nothing when it is applied to its own result', () => {
-    forAll(situations, (situation) => {
+  it('changes nothing when it is applied to its own result', async () => {
+    await forAll(situations, (situation) => {
       const owners = assignSlots(situation)
       expect(assignSlots({ ...situation, owners })).toEqual(owners)
     })
   })
 
-  it('moves the slot of a live replica only between settled seats', () => {
-    forAll(situations, (situation) => {
+  it('moves the slot of a live replica only between settled seats', async () => {
+    await forAll(situations, (situation) => {
       const { seats, settled, owners } = situation
       const involved = assignSlots(situation).flatMap((to, slot) => {
         const from = owners[slot] ?? -1
@@ -66,8 +66,8 @@ describe('assignSlots', () => {
     })
   })
 
-  it('leaves settled loads within a tenth of the mean of each other, or within one slot', () => {
-    forAll(situations, (situation) => {
+  it('leaves settled loads within a tenth of the mean of each other, or within one slot', async () => {
+    await forAll(situations, (situation) => {
       const { seats, weights } = situation
       const loads = loadsOf(seats, assignSlots({ ...situation, settled: seats }), weights)
       const mean = keysWhere(weights, () => true) / seats.length
@@ -75,8 +75,8 @@ describe('assignSlots', () => {
     })
   })
 
-  it('gives a new replica its share, and moves nothing between the others', () => {
-    forAll(services, ({ keys, weights, seats, owners }) => {
+  it('gives a new replica its share, and moves nothing between the others', async () => {
+    await forAll(services, ({ keys, weights, seats, owners }) => {
       const grown = [...seats, 9]
       const next = assignSlots({ owners, weights, seats: grown, settled: grown })
       const mean = keys / grown.length
@@ -85,8 +85,8 @@ describe('assignSlots', () => {
     })
   })
 
-  it('moves each key about once in a deploy that starts the new replica first', () => {
-    forAll(services, ({ keys, weights, seats, owners: first }) => {
+  it('moves each key about once in a deploy that starts the new replica first', async () => {
+    await forAll(services, ({ keys, weights, seats, owners: first }) => {
       let owners = first
       let moves = 0
       for (const replaced of seats) {

@@ -114,7 +114,7 @@ describe.runIf(process.platform === 'linux')('proof of death', () => {
     const { kill, pid } = await start('plain', ['unshare', ...NAMESPACES])
     expect([pid, await dead()]).toEqual([1, []])
     await kill()
-    await expect.poll(dead).toEqual(['ticket'])
+    await expect.poll(() => dead()).toEqual(['ticket'])
   })
 
   it('reports a killed cluster worker while its primary lives, as under PM2', async () => {
@@ -122,7 +122,7 @@ describe.runIf(process.platform === 'linux')('proof of death', () => {
     const { pid } = await start('cluster')
     expect(await dead()).toEqual([])
     process.kill(pid, 'SIGKILL')
-    await expect.poll(dead).toEqual(['ticket'])
+    await expect.poll(() => dead()).toEqual(['ticket'])
   })
 
   it('neither reads nor writes a folder that others can write to', async () => {

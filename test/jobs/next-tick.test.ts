@@ -84,7 +84,7 @@ test.each([
   ['whose times daylight saving time always skips', '* * 2 25-31 3 +SUN 2028-9999'],
   ['whose days never match', '* * * 1 * +MON#L 1-9999'],
 ])('an expression %s takes few steps', (_, expression) => {
-  const steps = vi.spyOn(CronDate.prototype as unknown as { findNext(): number }, 'findNext')
+  const steps = vi.spyOn(CronDate.prototype as unknown as { _findMatch(): number }, '_findMatch')
   expect(() => nextTick(expression, { timezone, after })).toThrow('matches a date')
   expect(steps.mock.calls.length).toBeGreaterThan(0)
   expect(steps.mock.calls.length).toBeLessThan(20_000)

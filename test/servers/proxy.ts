@@ -192,8 +192,8 @@ export class FaultProxy {
     server.on('error', () => undefined)
     const line: Line = { client, server, dueMs: { up: 0, down: 0 }, losing: false }
     this.#lines.add(line)
-    client.on('data', (piece) => this.#came(line, 'up', piece))
-    server.on('data', (piece) => this.#came(line, 'down', piece))
+    client.on('data', (piece: Buffer) => this.#came(line, 'up', piece))
+    server.on('data', (piece: Buffer) => this.#came(line, 'down', piece))
     client.on('close', () => this.#pass(line, 'up', () => this.#break(line, 'close')))
     server.on('close', () => this.#pass(line, 'down', () => this.#break(line, 'close')))
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { layoutOf, rangeEnd } from '../../clients/etcd/layout.ts'
 import { bytes, decodeValue, encodeValue, text } from './key-value.ts'
@@ -29,12 +29,12 @@ describe('values', () => {
     expect(text(encodeValue('worker 7', { url: 'http://x' })).split('\n')[0]).toBe('worker 7')
   })
 
-  it('are decoded as they were encoded', () => {
+  it('are decoded as they were encoded', async () => {
     const id = fc
       .string({ minLength: 1, maxLength: 50 })
       .filter((each) => !/\p{Cc}|\p{Surrogate}|[\u2028\u2029]/u.test(each))
     const metadata = fc.dictionary(fc.string(), fc.string())
-    fc.assert(
+    await fc.assert(
       fc.property(id, metadata, (name, facts) => {
         const decoded = decodeValue(encodeValue(name, facts))
         expect(decoded.id).toBe(name)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { fieldsOf } from '../foreign-data.ts'
 import { bigintOf, listOf, parseExact, stringifyExact } from './exact-json.ts'
@@ -27,8 +27,8 @@ describe('JSON with integers above 2^53', () => {
     })
   })
 
-  it('round-trips any 64-bit number and any string', () => {
-    fc.assert(
+  it('round-trips any 64-bit number and any string', async () => {
+    await fc.assert(
       fc.property(fc.bigInt({ min: 0n, max: 2n ** 64n - 1n }), fc.string(), (number, text) => {
         const back = parseExact(stringifyExact({ number, text, list: [number, text] })) as Record<
           string,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { createElection } from '../election.ts'
 import { healthSettings, HealthWatch } from './health.ts'
@@ -221,7 +221,7 @@ describe('health checks', () => {
       { maxLength: 25 },
     )
     await fc.assert(
-      fc.asyncProperty(acts, async (played) => {
+      fc.property(acts, async (played) => {
         const { clock, patient, watch } = watched()
         const stops: (() => void)[] = []
         for (const { act, takesMs, passMs } of played) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { afterCheck, unchecked, type Hysteresis, type Soundness } from './hysteresis.ts'
 
@@ -22,12 +22,12 @@ describe('hysteresis', () => {
     expect(play(checks.split('').map((check) => check === '+'))).toBe(expected)
   })
 
-  it('agrees with a second implementation that reads the checks backwards', () => {
+  it('agrees with a second implementation that reads the checks backwards', async () => {
     const counts = fc.record({
       failures: fc.integer({ min: 1, max: 5 }),
       successes: fc.integer({ min: 1, max: 5 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.boolean(), { minLength: 1, maxLength: 60 }), counts, (checks, counted) => {
         expect(play(checks, counted.failures, counted.successes)).toBe(oracle(checks, counted))
       }),

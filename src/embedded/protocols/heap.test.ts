@@ -1,10 +1,10 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 
 import { Heap } from './heap.ts'
 
-test('returns its items in order, even if some were removed in between', () => {
-  fc.assert(
+test('returns its items in order, even if some were removed in between', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.option(fc.integer(), { nil: null })), (steps) => {
       const heap = new Heap<number>((a, b) => a < b)
       const model: number[] = []

@@ -2,7 +2,7 @@
  * Runs random histories of several candidates on one faulty store, with slow, lost and late requests, stalls, suspends,
  * resignations, and clocks at both ends of the permitted drift. Only the test knows the true time.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { holderValidityMs } from '../../lease/deadline.ts'
 import type { Instant } from '../../seams/clock.ts'
@@ -220,7 +220,7 @@ describe('candidates on a faulty store', () => {
       let wins = 0
       let losses = 0
       await fc.assert(
-        fc.asyncProperty(fc.integer({ min: 0, max: 2 ** 31 }), async (seed) => {
+        fc.property(fc.integer({ min: 0, max: 2 ** 31 }), async (seed) => {
           const verdict = await play(seed, how)
           expect(verdict.violations).toEqual([])
           expect(verdict.leadersAfterHeal).toBe(1)

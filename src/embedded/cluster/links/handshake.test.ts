@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { raft } from '../../../backends/raft.ts'
 import { isMandateError } from '../../../errors.ts'
@@ -173,8 +173,8 @@ describe('the hello of a peer', () => {
     })
   })
 
-  it('is either read or refused, whatever its starts contain', () => {
-    fc.assert(
+  it('is either read or refused, whatever its starts contain', async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...Object.keys(plain)), fc.jsonValue(), (key, value) => {
         const reason = refusal({ ...plain, [key]: value })
         if (reason !== undefined) expect(reason).toContain(`.${key}`)

@@ -51,7 +51,7 @@ export class LogWriter {
     this.#bytes = thread.position
     this.#worker = startThread(dataDir, thread)
     this.#worker.on('message', (written: Written) => this.#written(written))
-    this.#worker.on('error', (error) => this.#died(error))
+    this.#worker.on('error', (error: Error) => this.#died(error))
     if (isUnreferenced) this.#worker.unref()
     this.#exited = new Promise((resolve) => {
       this.#worker.once('exit', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { isMandateError } from '../../../errors.ts'
 import { encodeFrame, FrameReader } from './frame.ts'
@@ -31,9 +31,9 @@ const cutAt = (bytes: Buffer, positions: readonly number[]): Buffer[] => {
 }
 
 describe('FrameReader', () => {
-  it('returns the same frames however the stream is cut', () => {
+  it('returns the same frames however the stream is cut', async () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 40 }), { maxLength: 6 })
-    fc.assert(
+    await fc.assert(
       fc.property(payloads, fc.array(fc.nat(), { maxLength: 12 }), (list, positions) => {
         const stream = Buffer.concat(list.map((payload) => encodeFrame('message', payload)))
         const expected = list.map((payload) => `message:${Buffer.from(payload).toString('hex')}`)
@@ -84,8 +84,8 @@ describe('FrameReader', () => {
     }
   })
 
-  it('throws only PROTOCOL_ERROR on random bytes', () => {
-    fc.assert(
+  it('throws only PROTOCOL_ERROR on random bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => refusal(Buffer.from(bytes)) !== ''),
       { numRuns: 300 },
     )

@@ -62,7 +62,7 @@ export class TcpConnection implements Connection {
     socket.setNoDelay(true)
     socket.setKeepAlive(true, KEEP_ALIVE_MS)
     let failure: NodeJS.ErrnoException | undefined
-    socket.on('data', (chunk) => this.#read(chunk))
+    socket.on('data', (chunk: Buffer) => this.#read(chunk))
     socket.on('drain', () => this.#flush())
     socket.on('error', (error) => (failure = error))
     // The other side has closed its half. A half-open connection is of no use here.

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../../testing/seeded-random.ts'
 import type { Detector, SilenceBounds } from './detector.ts'
@@ -26,9 +26,9 @@ function hear(detector: Detector, gaps: readonly number[], from = 0): number {
 const every = (gap: number, count: number): number[] => Array.from({ length: count }, () => gap)
 
 describe.each(kinds)('%s detector', (_name, make) => {
-  it('stays within its bounds for any messages', () => {
+  it('stays within its bounds for any messages', async () => {
     const gap = fc.double({ min: 0, max: 1e7, noNaN: true })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(gap, { maxLength: 300 }), (gaps) => {
         const detector = make(bounds)
         let now = 0
@@ -41,8 +41,8 @@ describe.each(kinds)('%s detector', (_name, make) => {
     )
   })
 
-  it('depends only on differences of time', () => {
-    fc.assert(
+  it('depends only on differences of time', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 5000 }), { maxLength: 60 }),
         fc.integer({ min: 0, max: 2 ** 40 }),
@@ -149,8 +149,8 @@ describe('phi detector', () => {
     expect(Number.isFinite(phiOf(1000))).toBe(true)
   })
 
-  it('suspects a silence exactly when phi reaches the threshold', () => {
-    fc.assert(
+  it('suspects a silence exactly when phi reaches the threshold', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 10, max: 200 }), { minLength: 10, maxLength: 80 }),
         fc.double({ min: 1, max: 16, noNaN: true }),
@@ -194,8 +194,8 @@ describe('Ewma', () => {
     expect(estimate.mean).toBeCloseTo(0.875 * 100 + 0.125 * 180, 9)
   })
 
-  it('stays between its lowest and highest sample', () => {
-    fc.assert(
+  it('stays between its lowest and highest sample', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.double({ min: 0, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 200 }),
         (samples) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { seededRandom } from '../../../testing/seeded-random.ts'
 import { beatsNeeded, LinkQuality } from './link-quality.ts'
@@ -123,7 +123,7 @@ describe('the heartbeats of a tuned leader', () => {
     expect(beats).toBeLessThan(100)
   })
 
-  it('stay within their bounds and fit three times into each promised timeout, on any network', () => {
+  it('stay within their bounds and fit three times into each promised timeout, on any network', async () => {
     const weather = fc.record({
       base: fc.double({ min: 0.1, max: 400, noNaN: true }),
       jitter: fc.double({ min: 0, max: 200, noNaN: true }),
@@ -131,7 +131,7 @@ describe('the heartbeats of a tuned leader', () => {
       lag: fc.double({ min: 0, max: 300, noNaN: true }),
       beats: fc.integer({ min: 1, max: 120 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(weather, { minLength: 1, maxLength: 6 }), fc.nat(), (days, seed) => {
         const chance = chanceOf(seed + 1)
         const stage = new Stage()
@@ -163,13 +163,13 @@ describe('the heartbeats of a tuned leader', () => {
     )
   })
 
-  it('never break a promise to a follower that answers, whatever is lost', () => {
+  it('never break a promise to a follower that answers, whatever is lost', async () => {
     const day = fc.record({
       base: fc.double({ min: 0.1, max: 400, noNaN: true }),
       loss: fc.double({ min: 0, max: 0.5, noNaN: true }),
       beats: fc.integer({ min: 1, max: 120 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(day, { minLength: 1, maxLength: 6 }), fc.nat(), (days, seed) => {
         const chance = chanceOf(seed + 1)
         const stage = new Stage()
@@ -232,8 +232,8 @@ describe('the quality of a link', () => {
 })
 
 describe('beatsNeeded', () => {
-  it('is the smallest count for which losing all heartbeats is unlikely enough', () => {
-    fc.assert(
+  it('is the smallest count for which losing all heartbeats is unlikely enough', async () => {
+    await fc.assert(
       fc.property(fc.double({ min: 0.001, max: 0.99, noNaN: true }), (loss) => {
         const beats = beatsNeeded(loss, 1e-6, 1, 1e6)
         expect(loss ** beats).toBeLessThanOrEqual(1e-6 * (1 + 1e-9))

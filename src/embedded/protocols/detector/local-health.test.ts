@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { LocalHealth } from './local-health.ts'
 
@@ -19,8 +19,8 @@ describe('local health', () => {
     expect(health.marginMs(20_000)).toBe(0)
   })
 
-  it('never exceeds its maximum', () => {
-    fc.assert(
+  it('never exceeds its maximum', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.nat(1e6), fc.nat(1e4))), (lags) => {
         const health = new LocalHealth(500)
         let now = 0

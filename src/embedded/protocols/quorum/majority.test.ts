@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { majoritySize, quorumIndex, voteResult, voters } from './majority.ts'
 import type { Configuration, PeerId, VoteResult } from './types.ts'
@@ -169,11 +169,11 @@ describe('against a second implementation that enumerates every group', () => {
     fc.tuple(someSet, someSet).map(([set, outgoing]) => ({ voters: set, outgoing })),
   )
 
-  it('voteResult agrees', () => {
+  it('voteResult agrees', async () => {
     const someVotes = fc.array(
       fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f', 'x', 'y'), fc.boolean()),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(someConfiguration, someVotes, (configuration, cast) => {
         const votes = new Map(cast)
         expect(voteResult(configuration, votes)).toBe(dumbVoteResult(configuration, votes))
@@ -182,12 +182,12 @@ describe('against a second implementation that enumerates every group', () => {
     )
   })
 
-  it('quorumIndex agrees', () => {
+  it('quorumIndex agrees', async () => {
     const someIndexes = fc.record(
       { a: fc.nat(20), b: fc.nat(20), c: fc.nat(20), d: fc.nat(20), e: fc.nat(20), f: fc.nat(20) },
       { noNullPrototype: true },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(someConfiguration, someIndexes, (configuration, indexes) => {
         const known: Record<string, number> = indexes
         const indexOf = (peer: PeerId): number => known[peer] ?? 0
@@ -197,9 +197,9 @@ describe('against a second implementation that enumerates every group', () => {
     )
   })
 
-  it('a decided vote stays decided, whatever the other voters answer', () => {
+  it('a decided vote stays decided, whatever the other voters answer', async () => {
     const someVotes = fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c', 'd', 'e', 'f'), fc.boolean()))
-    fc.assert(
+    await fc.assert(
       fc.property(someConfiguration, someVotes, someVotes, (configuration, first, later) => {
         const before = voteResult(configuration, new Map(first))
         // A peer has one vote, so its first answer counts.

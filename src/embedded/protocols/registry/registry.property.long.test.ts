@@ -1,5 +1,5 @@
 /** Compares the registry with a second, simple one, which uses arrays and scans. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import {
   apply,
@@ -451,8 +451,8 @@ const sessionsSeen = ['a1', 'a2', 'b1', 'b2', 'c1', 'd1']
 
 const reported = new Map<string, number>()
 
-it('has the same results and state as a registry of arrays and scans, whatever the log', () => {
-  fc.assert(
+it('has the same results and state as a registry of arrays and scans, whatever the log', async () => {
+  await fc.assert(
     fc.property(someLog, fc.subarray(sessionsSeen), (log, alive) => {
       const registry = createRegistry({ tokenBase, limits })
       const dumb = new Dumb()
@@ -496,8 +496,8 @@ it('the random logs produced every kind of event and reason, so the comparison a
   ])
 })
 
-it('has one leader at a time, growing tokens, and no session that waits for its own election', () => {
-  fc.assert(
+it('has one leader at a time, growing tokens, and no session that waits for its own election', async () => {
+  await fc.assert(
     fc.property(someLog, (log) => {
       const registry = createRegistry({ tokenBase, limits })
       const dumb = new Dumb()
@@ -530,8 +530,8 @@ it('has one leader at a time, growing tokens, and no session that waits for its 
   )
 })
 
-it('a clone equals its original, behaves the same, and does not affect it', () => {
-  fc.assert(
+it('a clone equals its original, behaves the same, and does not affect it', async () => {
+  await fc.assert(
     fc.property(someLog, fc.nat(60), (log, at) => {
       const dumb = new Dumb()
       const registry = createRegistry({ tokenBase, limits })

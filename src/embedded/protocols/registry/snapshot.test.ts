@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { apply, createRegistry, restoreRegistry, snapshotOf } from './registry.ts'
 import type { Command } from './types.ts'
@@ -35,8 +35,8 @@ const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ type: fc.constant('close' as const), session }),
 )
 
-it('a restored registry equals the saved one, and behaves the same afterwards', () => {
-  fc.assert(
+it('a restored registry equals the saved one, and behaves the same afterwards', async () => {
+  await fc.assert(
     fc.property(
       fc.array(command, { maxLength: 40 }),
       fc.array(command, { maxLength: 10 }),
