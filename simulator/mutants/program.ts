@@ -47,10 +47,10 @@ export class Program {
    */
   async test(file: string, names: readonly string[] = []): Promise<Sight | null> {
     const vitest = ['node_modules/vitest/vitest.mjs', 'run', '--config', 'simulator/mutants/vitest.config.ts']
-    const pattern = names.map((name) => name.replaceAll(/[^\w ]/g, '\\$&')).join('|')
+    const pattern = names.map((name) => RegExp.escape(name)).join('|')
     const chosen = names.length === 0 ? [] : [`--testNamePattern=${pattern}`]
     const limitMs = file.endsWith('.long.test.ts') ? LONG_FILE_MS : QUICK_FILE_MS
-    const args = [...vitest, '--bail=1', '--reporter=json', ...chosen, file]
+    const args = [...vitest, '--bail=1', ...chosen, file]
     const { stdout, stderr, end } = await this.#run(args, limitMs)
     const by = `test:${file}`
     if (end === 'late')

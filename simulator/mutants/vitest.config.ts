@@ -24,6 +24,7 @@ export default defineConfig({
     include: ['{src,simulator,test}/**/*.test.ts'],
     pool: 'forks',
     isolate: false,
+    reporters: [['json', { stdout: true }]],
     testTimeout: 120_000,
     hookTimeout: 180_000,
     expect: { poll: { timeout: 10_000 } },
