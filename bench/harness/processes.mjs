@@ -34,8 +34,8 @@ export async function until(check, what, patienceMs = 30_000) {
 }
 
 /** Starts a script that calls `serveTasks`. Ask it for one task at a time. */
-export async function startWorker(script, settings = {}, execPath = process.execPath) {
-  const child = fork(script, [JSON.stringify(settings)], { execPath, execArgv: ['--expose-gc'] })
+export async function startWorker(script, settings = {}) {
+  const child = fork(script, [JSON.stringify(settings)], { execArgv: ['--expose-gc'] })
   const exited = once(child, 'exit').then(([code]) => [{ error: `a worker exited with ${code}` }])
   async function answer() {
     const [{ result, error }] = await Promise.race([once(child, 'message'), exited])

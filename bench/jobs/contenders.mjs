@@ -1,6 +1,4 @@
 // The schedulers that are compared. bench/README.md explains their settings.
-import { cache } from '../../scripts/servers/cached.mjs'
-import { condaServer } from '../../scripts/servers/conda.mjs'
 import { requireAlternative } from '../harness/alternatives.mjs'
 import { until } from '../harness/processes.mjs'
 
@@ -64,13 +62,6 @@ export const contenders = {
       return (job) => queue.add(job, {})
     },
   },
-}
-
-/** pg-boss and Graphile Worker need Node.js 22.18. If this one is older, all contenders get one from conda-forge. */
-export function nodeForQueues() {
-  if (process.versions.node.localeCompare('22.18', 'en', { numeric: true }) >= 0) return process.execPath
-  const node = condaServer({ name: 'nodejs', wanted: 'nodejs=24', programs: { node: 'bin/node' } })
-  return (node.find({ cache }) ?? node.fetch({ cache })).programs.node
 }
 
 function mandate(store, second) {

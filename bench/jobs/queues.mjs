@@ -1,6 +1,5 @@
 // Mandate beside three job queues. Each contender gets two fleets with a server each: one idles and is then triggered,
 // and the other has all its jobs due every minute.
-import { execFileSync } from 'node:child_process'
 import { versionOf } from '../harness/alternatives.mjs'
 import { markdownTable, median, sleep } from '../harness/figures.mjs'
 import { duration, integer, significant } from '../harness/page.mjs'
@@ -8,7 +7,7 @@ import { startWorker, until } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
 import { progress } from '../harness/section.mjs'
 import { stores } from '../servers/stores.mjs'
-import { contenders, nodeForQueues } from './contenders.mjs'
+import { contenders } from './contenders.mjs'
 
 const REPLICAS = 3
 const JOBS = Array.from({ length: 20 }, (_, index) => `job-${index}`)
@@ -29,9 +28,8 @@ export async function compareWithQueues({ quick, stores: chosen }) {
   const size = quick
     ? { settleMs: 15_000, minutes: 1, triggers: 3 }
     : { settleMs: 135_000, minutes: 2, triggers: 15 }
-  const execPath = nodeForQueues()
-  const ticking = names.map((name) => new Fleet(name, execPath, everyMinute(contenders[name])))
-  const idle = names.map((name) => new Fleet(name, execPath, inTwelveHours()))
+  const ticking = names.map((name) => new Fleet(name, everyMinute(contenders[name])))
+  const idle = names.map((name) => new Fleet(name, inTwelveHours()))
   const fleets = [...ticking, ...idle]
   try {
     progress(`starting ${names.join(', ')}`)
@@ -48,7 +46,7 @@ export async function compareWithQueues({ quick, stores: chosen }) {
     const triggerMs = await triggerInTurns(idle, size.triggers)
     const columns = names.map((name, i) => figuresOf(name, busy[i], quiet[i], triggerMs[i], size.minutes))
     const rows = Object.keys(columns[0]).map((row) => [row, ...columns.map((column) => column[row])])
-    return [markdownTable(['', ...names], rows), versionsOf(names, execPath)]
+    return [markdownTable(['', ...names], rows), versionsOf(names)]
   } finally {
     await Promise.all(fleets.map((fleet) => fleet.close()))
   }
@@ -75,25 +73,22 @@ async function triggerInTurns(fleets, count) {
   return delays.map((each) => each.slice(WARM_UP_TRIGGERS))
 }
 
-function versionsOf(names, execPath) {
+function versionsOf(names) {
   const queues = names.filter((name) => contenders[name].library !== undefined)
   const versions = queues.map((name) => `${name} ${versionOf(contenders[name].library)}`)
-  const node = execFileSync(execPath, ['--version'], { encoding: 'utf8' }).trim()
-  return `${versions.join(', ')}. The replicas ran on Node ${node.slice(1)}.`
+  return `${versions.join(', ')}.`
 }
 
 /** The replicas of one contender, with a server of their own. */
 class Fleet {
-  #execPath
   #expression
   #server
   #proxy
   #replicas = []
   #operator
 
-  constructor(name, execPath, expression) {
+  constructor(name, expression) {
     this.name = name
-    this.#execPath = execPath
     this.#expression = expression
   }
 
@@ -131,7 +126,7 @@ class Fleet {
 
   #startProcess() {
     const settings = { name: this.name, url: this.#proxy.url }
-    return startWorker(new URL('queue-process.mjs', import.meta.url), settings, this.#execPath)
+    return startWorker(new URL('queue-process.mjs', import.meta.url), settings)
   }
 
   async #ask(task) {

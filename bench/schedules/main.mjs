@@ -1,5 +1,4 @@
 // Ten thousand customers with 400 schedules that are due together: examples/schedules/ as printed, beside two job queues.
-import { execFileSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { Redis } from 'ioredis'
 import pg from 'pg'
@@ -8,7 +7,6 @@ import { sleep } from '../harness/figures.mjs'
 import { duration, integer, table } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
-import { nodeForQueues } from '../jobs/contenders.mjs'
 import { stores } from '../servers/stores.mjs'
 import { contenders, REPLICAS } from './contenders.mjs'
 
@@ -20,7 +18,6 @@ const CONNECTIONS = `SELECT FROM pg_stat_activity
 
 const section = openSection('schedules', ['postgres', 'redis'])
 const count = section.quick ? 1000 : 10_000
-const execPath = nodeForQueues()
 const schema = readFileSync(new URL('../../examples/schedules/schema.sql', import.meta.url), 'utf8')
 
 async function measure(name) {
@@ -34,9 +31,7 @@ async function measure(name) {
     await client.connect()
     await client.query(schema)
     while (workers.length <= REPLICAS)
-      workers.push(
-        await startWorker(new URL('replica.mjs', import.meta.url), { name, urls, count }, execPath),
-      )
+      workers.push(await startWorker(new URL('replica.mjs', import.meta.url), { name, urls, count }))
     const [operator, ...replicas] = workers
     await operator.ask('register')
     return { scheduler: name, ...(await runAll(operator, replicas, client, urls.redis)) }
@@ -95,5 +90,4 @@ for (const name of names) {
   rows.push(await attempt(name, () => measure(name)))
 }
 const versions = names.flatMap((name) => contenders[name].library ?? []).map(withVersion)
-const node = execFileSync(execPath, ['--version'], { encoding: 'utf8' }).trim().slice(1)
-section.publish(table(rows), `${versions.join(', ')}. The replicas ran on Node ${node}.`)
+section.publish(table(rows), `${versions.join(', ')}.`)

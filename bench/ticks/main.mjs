@@ -5,7 +5,6 @@ import { duration, integer, table } from '../harness/page.mjs'
 import { startWorker } from '../harness/processes.mjs'
 import { startCountingProxy } from '../harness/proxy.mjs'
 import { openSection, progress } from '../harness/section.mjs'
-import { nodeForQueues } from '../jobs/contenders.mjs'
 import { withServer } from '../servers/stores.mjs'
 
 const MANDATE = 'Mandate on PostgreSQL'
@@ -25,7 +24,7 @@ const [sizes, ticks] = section.quick ? [[3, 30], 1] : [[3, 30, 300], 2]
 const mean = (values) => values.reduce((sum, value) => sum + value, 0) / values.length
 const sleepUntil = (wallMs) => sleep(Math.max(0, wallMs - Date.now()))
 
-async function startFleet(server, execPath, { name, replicas }, slot) {
+async function startFleet(server, { name, replicas }, slot) {
   const { default: pg } = await import('pg')
   const client = new pg.Client(server.url)
   await client.connect()
@@ -39,7 +38,7 @@ async function startFleet(server, execPath, { name, replicas }, slot) {
     JOB,
   )
   const settings = { name, url: proxy.url, job: JOB, behindMs: slot * SLOT_MS }
-  const worker = await startWorker(new URL('fleet-process.mjs', import.meta.url), settings, execPath)
+  const worker = await startWorker(new URL('fleet-process.mjs', import.meta.url), settings)
   for (let index = 0; index < replicas; index++) await worker.ask('start', { id: `replica-${index}` })
   return { ...settings, ...worker, replicas, proxy }
 }
@@ -77,10 +76,9 @@ async function measure({ name, replicas, behindMs, proxy, ask }, fromMs) {
 }
 
 async function compare(server) {
-  const execPath = nodeForQueues()
   const wanted = [MANDATE, GRAPHILE].flatMap((name) => sizes.map((replicas) => ({ name, replicas })))
   progress(`starting ${sizes.join(', ')} replicas of each`)
-  const fleets = await Promise.all(wanted.map((fleet, slot) => startFleet(server, execPath, fleet, slot)))
+  const fleets = await Promise.all(wanted.map((fleet, slot) => startFleet(server, fleet, slot)))
   try {
     const fromMs = Math.ceil((Date.now() + SETTLE_MS) / SLOT_MS - 0.5) * SLOT_MS + SLOT_MS / 2
     progress(`counting requests for ${ticks * 60} s`)
