@@ -7,9 +7,6 @@ import { findServer, obtainableServers, otherServers, serverNames } from './scri
 const required = process.env['MANDATE_REQUIRE_SERVERS'] === 'all' ? obtainableServers() : []
 const absent = serverNames.filter((name) => !required.includes(name) && findServer(name) === undefined)
 
-// Node.js 20 reads these certificates at each start, which triples its time. Tests use loopback only.
-delete process.env['NODE_EXTRA_CA_CERTS']
-
 /** `npm test` prints only its progress and failures. Run a file with `npx vitest` to see the warnings that it causes. */
 const isQuiet = process.env['npm_lifecycle_event'] === 'test'
 const hiddenWarnings = isQuiet ? ['MandateWarning', 'Warning'] : []

@@ -7,10 +7,8 @@ const asksVersion = process.argv.length === 3 && ['--version', '-V'].includes(pr
 if (asksVersion) {
   const manifest = JSON.parse(readFileSync(new URL('../package.json', import.meta.url), 'utf8'))
   process.stdout.write(`${manifest.version}\n`)
-} else if (process.getBuiltinModule === undefined) {
-  process.stderr.write(
-    `mandate: Node.js ${process.version} is not supported. Install 20.19, or 22.3 or newer.\n`,
-  )
+} else if (parseInt(process.versions.node) < 26) {
+  process.stderr.write(`mandate: Node.js ${process.version} is not supported. Install 26 or newer.\n`)
   process.exitCode = 78
 } else if (existsSync(main)) {
   await import(main.href)

@@ -3,9 +3,6 @@
 import { parseArgs } from 'node:util'
 import { scoreMutants } from '../dist/simulator/mutants/score.js'
 
-// Node.js 20 reads these certificates at each start, which triples its time. Tests use loopback only.
-delete process.env['NODE_EXTRA_CA_CERTS']
-
 const { values } = parseArgs({ options: { only: { type: 'string' }, record: { type: 'string' } } })
 // The processes that it starts have groups of their own, which the terminal's Ctrl-C does not reach.
 const stop = new AbortController()

@@ -8,8 +8,6 @@ import { parseArgs } from 'node:util'
 import { bundleTests, instrument } from './mutate/instrument.mjs'
 import { readJournal } from './mutate/journal.mjs'
 
-// Node.js 20 reads these certificates at each start, which triples its time. Only npm needs them.
-const { NODE_EXTRA_CA_CERTS: _, ...env } = process.env
 const root = join(import.meta.dirname, '..')
 const cache = join(root, '.cache/mutate')
 const USAGE = 'Usage: npm run mutate -- [--survivors] [--tests FILE]... FILE...'
@@ -55,7 +53,7 @@ function judge(mutants, folder) {
     if (open.length === 0) return
     writeFileSync(join(folder, 'open.json'), JSON.stringify(open))
     const { stdout, stderr, signal } = spawnSync(process.execPath, [vitest, 'run', '--config', config], {
-      env: { ...env, MUTATE_FOLDER: folder },
+      env: { ...process.env, MUTATE_FOLDER: folder },
       encoding: 'utf8',
       maxBuffer: Infinity,
     })

@@ -2,7 +2,6 @@
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import { createElection } from '../election/election.ts'
 import type { ClusterView } from '../embedded/drivers/embedded/cluster-view.ts'
-import { timeLimit } from '../waiting/within.ts'
 import { reportOf, type StatusReport } from './cluster-report.ts'
 import type { ElectionReport } from './election-reports.ts'
 import { leaderJson } from './leader-json.ts'
@@ -45,7 +44,7 @@ export async function surveyOf(
 async function singleElection(backend: Backend<Guarantee>, name: string): Promise<Survey> {
   const election = createElection({ name, backend, logger: false })
   try {
-    const state = await election.current({ signal: timeLimit(requestTimeoutOf(backend)) })
+    const state = await election.current({ signal: AbortSignal.timeout(requestTimeoutOf(backend)) })
     const leader = state.type === 'led' ? leaderJson(state.leader) : null
     return {
       ...only([{ ...bareReport(backend, name, state.type), leader }]),

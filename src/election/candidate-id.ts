@@ -23,8 +23,7 @@ export class DefaultCandidateId {
   constructor(backend: Backend<Guarantee>, plain: string, leaseMs: number) {
     this.#plain = plain
     this.#leaseMs = leaseMs
-    this.#ids = inUse.get(backend) ?? new Map()
-    inUse.set(backend, this.#ids)
+    this.#ids = inUse.getOrInsertComputed(backend, () => new Map())
   }
 
   get value(): string {

@@ -5,7 +5,6 @@ import { createJobs } from '../jobs/index.ts'
 import { createSpread } from '../spread/index.ts'
 import { advanceUntil } from '../testing/manual-clock.ts'
 import { testCluster } from '../testing/test-cluster.ts'
-import { deferred } from '../waiting/deferred.ts'
 import { pause } from '../waiting/pause.ts'
 import type { ElectionOptions } from './options.ts'
 
@@ -66,7 +65,7 @@ describe.each(Object.entries(STARTS))('close() of %s', (_, start) => {
   it('does not wait for the requests that are queued for a silent database', async () => {
     const { clock, start: startProcess, within } = scene()
     const a = startProcess('a', LEASE_MS)
-    const stopped = deferred<void>()
+    const stopped = Promise.withResolvers<void>()
     let isWorking = false
     const close = start({ name: 'shop', backend: a.backend, logger: false }, async ({ lost }) => {
       isWorking = true

@@ -9,7 +9,6 @@ import type { BackendEnv, Cancellable } from '../contract/backend.ts'
 import { MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import type { Timer } from '../seams/clock.ts'
-import { allowManyListeners } from '../waiting/call-signal.ts'
 import { ownerOf } from '../waiting/work-owner.ts'
 
 export class CloseLimit implements Cancellable {
@@ -34,7 +33,7 @@ export class CloseLimit implements Cancellable {
   ): Promise<void> {
     const owner = ownerOf(key)
     const over = new AbortController()
-    this.#signal = allowManyListeners(over.signal)
+    this.#signal = over.signal
     const giveUp = (): void => {
       if (this.#parent?.signal === undefined)
         env.report({ during: `close of '${name}'`, error: noAnswer(leaseMs) })

@@ -2,7 +2,6 @@ import { afterEach, describe, expect, it, vi } from 'vitest'
 import { createJobs } from '../jobs/index.ts'
 import { createSpread } from '../spread/index.ts'
 import { testCluster } from '../testing/test-cluster.ts'
-import { deferred } from '../waiting/deferred.ts'
 import { createElection, type Backend } from '../index.ts'
 import { shutdownSignal } from './shutdown-signal.ts'
 
@@ -90,7 +89,7 @@ describe('a process that outlives its shutdown', () => {
     const logger = { info: vi.fn(), warn: vi.fn(), error: vi.fn() }
     const explanations = (): unknown[] =>
       logger.warn.mock.calls.filter((call) => /shutdownSignal/.test(String(call)))
-    const [begun, ended] = [deferred<void>(), deferred<void>()]
+    const [begun, ended] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
     const work = (): Promise<void> => (begun.resolve(), ended.promise)
     use({ name: 'shop', backend: cluster.process('a').backend, logger }, shutdownSignal(), work)
     await cluster.run(begun.promise)

@@ -1,5 +1,4 @@
 import { optionalVariable } from '../input/optional-variable.ts'
-import { allowManyListeners } from '../waiting/call-signal.ts'
 import { onFirstSignal } from './first-signal.ts'
 import { safely } from './logger.ts'
 import type { ElectionSettings } from './options.ts'
@@ -20,8 +19,6 @@ const shutdowns = new WeakMap<AbortSignal, Shutdown>()
  */
 export function shutdownSignal(): AbortSignal {
   const controller = new AbortController()
-  // Every election of the process may listen.
-  allowManyListeners(controller.signal)
   // npm, `node --watch` and `mandate run` forward signals, so those arrive twice. Elsewhere a repetition is not
   // ignored, because a program may re-raise the signal to end itself.
   const isRepeated = ['npm_lifecycle_event', 'WATCH_REPORT_DEPENDENCIES', 'MANDATE_ELECTION'].some(

@@ -163,13 +163,11 @@ it("cancels the datacenter lookup when the write's signal aborts", async () => {
 
 it('leaves nothing on a signal that many writes share', async () => {
   const { signal } = new AbortController()
-  const [combine, warn] = [vi.spyOn(AbortSignal, 'any'), vi.spyOn(process, 'emitWarning')]
+  const warn = vi.spyOn(process, 'emitWarning')
   onTestFinished(() => void vi.restoreAllMocks())
   const { guard } = guardWith()
   const fence = { token: 9_007_199_254_740_993n, scope: 'consul:dc1', election: 'billing' }
   await Promise.all(Array.from({ length: 30 }, () => guard.write(fence, [], { signal })))
   expect(getEventListeners(signal, 'abort')).toEqual([])
-  // Node.js 20 keeps an entry on the signal for each of these calls.
-  expect(combine).not.toHaveBeenCalled()
   expect(warn).not.toHaveBeenCalled()
 })

@@ -169,12 +169,10 @@ it('refuses an unknown field in a write', async () => {
 
 it('leaves nothing on a signal that many writes share', async () => {
   const { signal } = new AbortController()
-  const [combine, warn] = [vi.spyOn(AbortSignal, 'any'), vi.spyOn(process, 'emitWarning')]
+  const warn = vi.spyOn(process, 'emitWarning')
   onTestFinished(() => void vi.restoreAllMocks())
   const { guard } = guardWith(() => Response.json({ succeeded: true }))
   await Promise.all(Array.from({ length: 30 }, () => guard.write(fence, [], { signal })))
   expect(getEventListeners(signal, 'abort')).toEqual([])
-  // Node.js 20 keeps an entry on the signal for each of these calls.
-  expect(combine).not.toHaveBeenCalled()
   expect(warn).not.toHaveBeenCalled()
 })

@@ -1,6 +1,6 @@
 import type { Cancellable } from '../contract/backend.ts'
 import { onAbort } from '../waiting/abort.ts'
-import { allowManyListeners, signalIn } from '../waiting/call-signal.ts'
+import { signalIn } from '../waiting/call-signal.ts'
 import { MandateError } from '../errors.ts'
 
 /**
@@ -16,7 +16,7 @@ export class OpenCalls {
     const unlink = onAbort(signal, () => stop.abort(signal?.reason))
     this.#stops.add(stop)
     try {
-      return await call({ signal: allowManyListeners(stop.signal) })
+      return await call({ signal: stop.signal })
     } catch (error) {
       throw stop.signal.aborted && signal?.aborted !== true ? backendClosed() : error
     } finally {

@@ -2,13 +2,12 @@ import { describe, expect, it } from 'vitest'
 import { askHolder } from './operator-request.ts'
 import type { ObserveEvents } from '../contract/backend.ts'
 import { isMandateError } from '../errors.ts'
-import { deferred } from '../waiting/deferred.ts'
 
 const request = { election: 'billing', token: 7n, to: null } as const
 
 /** One observer and one driver that the test controls. */
 function scene() {
-  const answer = deferred<'told' | 'no-such-candidate'>()
+  const answer = Promise.withResolvers<'told' | 'no-such-candidate'>()
   const seen = { observers: 0, asked: [] as AbortSignal[] }
   let on: ObserveEvents | undefined
   const observer = {

@@ -1,6 +1,5 @@
 /** The work of the one replica that leads the plan election: it watches the seats and publishes who should lead what. */
 import type { Leadership } from '../election/leadership/leadership.ts'
-import { deferred } from '../waiting/deferred.ts'
 import { pauseAtMost } from '../waiting/pause.ts'
 import { answerWithin } from '../waiting/within.ts'
 import { assignSlots, settledSeats } from './assignment.ts'
@@ -28,14 +27,14 @@ export async function publishPlans(
 ): Promise<void> {
   const { clock } = context.env
   const { signal } = leadership
-  let change = deferred<void>()
+  let change = Promise.withResolvers<void>()
   const roster = new Roster(context, own.seat, () => change.resolve())
   void withdrawDismissal(context.settings.backend, context.settings.name, leadership)
   let plan: Plan | undefined
   let published: string | undefined
   try {
     while (!signal.aborted) {
-      change = deferred()
+      change = Promise.withResolvers()
       plan = nextPlan(context, own, roster, plan ?? context.plan) ?? plan
       if (plan !== undefined && JSON.stringify(plan) !== published) {
         const answer = await leadership.proclaim(encodePlan(plan), { signal })

@@ -5,7 +5,6 @@ import { isGivenUp, publish } from '../observability/channels.ts'
 import type { Timer } from '../seams/clock.ts'
 import type { Drain } from '../seams/drain.ts'
 import { orAborted } from '../waiting/abort.ts'
-import { deferred } from '../waiting/deferred.ts'
 import { electionOf } from './context.ts'
 import type { ReplicaContext } from './context.ts'
 import type { KeyLeadership } from './key-leadership.ts'
@@ -45,8 +44,8 @@ export class Replica implements ReplicaContext {
   plan: Plan | undefined
   stoppingSinceMs: number | undefined
   readonly #stopping = new AbortController()
-  readonly #keysGiven = deferred<void>()
-  readonly #planSeen = deferred<void>()
+  readonly #keysGiven = Promise.withResolvers<void>()
+  readonly #planSeen = Promise.withResolvers<void>()
   readonly #planning: Election
   readonly #membership: Membership
   readonly #keyRunner: KeyRunner

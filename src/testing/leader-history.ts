@@ -186,8 +186,7 @@ export class RecordedHistory implements LeaderHistory {
   }
 
   #tokenIsNew({ candidateId, electionName, token, exclusivity }: Leadership): void {
-    const tokens = this.#tokens.get(electionName) ?? new Map<bigint, string>()
-    this.#tokens.set(electionName, tokens)
+    const tokens = this.#tokens.getOrInsertComputed(electionName, () => new Map<bigint, string>())
     const owner = tokens.get(token)
     const newest = [...tokens.keys()].reduce((max, one) => (one > max ? one : max), -1n)
     if (owner !== undefined) {

@@ -260,8 +260,7 @@ export function memoryNetwork<PeerMessage, FromClient, ToClient>(
   ): ClientConnection<FromClient> {
     clientIds += 1
     const id = clientIds
-    const connections = opened.get(name) ?? new Set()
-    opened.set(name, connections)
+    const connections = opened.getOrInsertComputed(name, () => new Set())
     const served = (): boolean => server.clients.has(id) && processes.get(server.peer) === server
     const up = (arrive: () => void): void => carry(name, server.peer, `client ${id} up`, arrive)
     const down = (arrive: () => void): void =>

@@ -1,7 +1,6 @@
 /** Creates a backend from a user's own module. */
 import { isAbsolute } from 'node:path'
 import type { Backend, Guarantee } from '../contract/backend.ts'
-import { deferred } from '../waiting/deferred.ts'
 import { isMandateError, MandateError } from '../errors.ts'
 import { formatDuration } from '../input/duration.ts'
 import { importUserModule } from './user-module.ts'
@@ -23,7 +22,7 @@ export async function moduleFrom(
   const { moduleLimitMs = Infinity } = context
   const slow = (when: string): string =>
     `createBackend of '${description.module}' has not returned ${when}: check that its server can be reached`
-  const late = deferred<never>()
+  const late = Promise.withResolvers<never>()
   const giveUp = (): void =>
     late.reject(new MandateError('BACKEND_UNAVAILABLE', slow(`within ${formatDuration(moduleLimitMs)}`), {}))
   const warning = setTimeout(() => context.warn(slow('yet')), SLOW_MS)

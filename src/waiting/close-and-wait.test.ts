@@ -5,7 +5,6 @@ import { createJobs } from '../jobs/index.ts'
 import { createSpread } from '../spread/index.ts'
 import { slotOf } from '../spread/slots.ts'
 import { testCluster } from '../testing/test-cluster.ts'
-import { deferred } from './deferred.ts'
 import { pause } from './pause.ts'
 
 const LEASE_MS = 1000
@@ -89,7 +88,7 @@ describe('close() returns after just over a lease to work that', () => {
 
   it('awaits it in onLost, while onElected waits for onLost', async () => {
     const { cluster, a } = scene()
-    const [election, cleanedUp] = [a.election('billing'), deferred<void>()]
+    const [election, cleanedUp] = [a.election('billing'), Promise.withResolvers<void>()]
     const onLost = (): Promise<void> => election.close().then(() => cleanedUp.resolve())
     await cluster.run(election.start({ onElected: () => cleanedUp.promise, onLost }))
     void election.close()
@@ -170,7 +169,7 @@ describe('close() waits for the work', () => {
 
   it('and names the cause if a key awaits a shutdown that another key has begun', async () => {
     const { cluster, a, options } = scene()
-    const [spread, outage] = [createSpread(options), deferred<void>()]
+    const [spread, outage] = [createSpread(options), Promise.withResolvers<void>()]
     let shuttingDown: Promise<void> | undefined
     spread.setKeys(['acme', 'globex'])
     void spread.lead(() => outage.promise.then(() => (shuttingDown ??= spread.close())))
@@ -258,7 +257,7 @@ describe.each(Object.entries(STARTS))('%s', (_, start) => {
   /** Starts work that never ends. `inWork` runs code in its context. */
   async function hung() {
     const all = scene()
-    const begun = deferred<<T>(call: () => T) => T>()
+    const begun = Promise.withResolvers<<T>(call: () => T) => T>()
     const close = start(all, () => (begun.resolve(AsyncResource.bind((call) => call())), never))
     const inWork = await all.cluster.run(begun.promise)
     const closesWithin = (closing: Promise<void>, ms: number): Promise<boolean> =>
@@ -271,7 +270,7 @@ describe.each(Object.entries(STARTS))('%s', (_, start) => {
 
   it('can be closed from onError at once', async () => {
     const all = scene()
-    const [error, closed] = [new Error('fatal'), deferred<unknown>()]
+    const [error, closed] = [new Error('fatal'), Promise.withResolvers<unknown>()]
     const close: Close = start(
       all,
       () => Promise.reject(error),

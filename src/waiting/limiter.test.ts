@@ -1,12 +1,11 @@
 import { getEventListeners } from 'node:events'
 import { expect, it } from 'vitest'
-import { deferred } from './deferred.ts'
 import { Limiter, type LimiterOptions } from './limiter.ts'
 
 /** A limiter whose only slot is taken until `free()`. */
 function busyLimiter() {
   const limiter = new Limiter(1)
-  const first = deferred<void>()
+  const first = Promise.withResolvers<void>()
   void limiter.run(() => first.promise)
   const started: string[] = []
   const call = (name: string, options?: LimiterOptions) =>

@@ -1,6 +1,4 @@
 import { cancelled, onAbort } from './abort.ts'
-import { allowManyListeners } from './call-signal.ts'
-import { deferred, type Deferred } from './deferred.ts'
 
 export interface LimiterOptions {
   readonly signal?: AbortSignal | undefined
@@ -10,7 +8,7 @@ export interface LimiterOptions {
   readonly deadlineMs?: number
 }
 
-interface Waiter extends Deferred<void> {
+interface Waiter extends PromiseWithResolvers<void> {
   readonly deadlineMs: number
 }
 
@@ -51,10 +49,10 @@ export class Limiter {
 
   #acquire({ signal, isUrgent = false, deadlineMs = Infinity }: LimiterOptions): Promise<void> {
     const queue = isUrgent ? this.#urgent : this.#normal
-    const waiter = { deadlineMs, ...deferred<void>() }
+    const waiter = { deadlineMs, ...Promise.withResolvers<void>() }
     queue.add(waiter)
     if (signal === undefined) return waiter.promise
-    const unlisten = onAbort(allowManyListeners(signal), () => {
+    const unlisten = onAbort(signal, () => {
       if (queue.delete(waiter)) waiter.reject(this.#abortError(signal))
     })
     return waiter.promise.finally(unlisten)

@@ -83,13 +83,3 @@ export function answerWithin<T, U>(
     if (signal?.aborted === true) giveUp()
   })
 }
-
-/**
- * Like `AbortSignal.timeout`, but safe to use in `AbortSignal.any`. That holds its signals weakly, so on Node.js 20 a
- * timeout without a listener may be collected before it fires.
- */
-export function timeLimit(ms: number): AbortSignal {
-  const limit = AbortSignal.timeout(ms)
-  limit.addEventListener('abort', () => undefined)
-  return limit
-}

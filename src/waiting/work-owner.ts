@@ -1,5 +1,3 @@
-import { deferred, type Deferred } from './deferred.ts'
-
 /** Keeps track of the work for which the `close()` of one election, spread, set of jobs or backend waits. */
 export class WorkOwner {
   isClosing = false
@@ -11,7 +9,7 @@ export class WorkOwner {
   readonly #working = new Set<object>()
   /** The work whose election is not released yet, apart from that which is set aside. */
   readonly #busy = new Set<object>()
-  #idle: Deferred<void> | undefined
+  #idle: PromiseWithResolvers<void> | undefined
 
   get isWorking(): boolean {
     return this.#working.size > 0
@@ -44,7 +42,7 @@ export class WorkOwner {
   }
 
   async untilIdle(): Promise<void> {
-    if (this.#busy.size > 0) await (this.#idle ??= deferred()).promise
+    if (this.#busy.size > 0) await (this.#idle ??= Promise.withResolvers()).promise
   }
 }
 

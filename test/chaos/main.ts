@@ -1,5 +1,4 @@
 /** `npm run chaos`: clusters of real processes under faults from a seed, judged by the simulator's checkers. */
-import { setMaxListeners } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -49,7 +48,6 @@ async function run(
   mkdirSync(folder)
   const over = new AbortController()
   const signal = AbortSignal.any([stop, over.signal])
-  setMaxListeners(0, signal)
   const cluster = new ChaosCluster(kind, folder, signal)
   const { history } = cluster
   const faults: Record<string, number> = {}

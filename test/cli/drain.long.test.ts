@@ -93,11 +93,9 @@ test('a program that starts on a drained machine waits until it is undrained', a
 })
 
 test('a candidate that Node.js does not let look leads, and the reason is given once', async ({ stage }) => {
-  // Node.js 20 and 22 call it experimental.
-  const isStable = process.allowedNodeEnvironmentFlags.has('--permission')
   const project = fileURLToPath(new URL('../..', import.meta.url))
   const program = startTwoCandidates(stage, {
-    NODE_OPTIONS: `--${isStable ? '' : 'experimental-'}permission --allow-fs-read="${project}"`,
+    NODE_OPTIONS: `--permission --allow-fs-read="${project}"`,
     MANDATE_DRAIN_FOLDER: join(stage.folder, 'drained'),
   })
   expect(await program.ended).toBe(0)

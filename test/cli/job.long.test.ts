@@ -7,7 +7,6 @@ import { raft } from '../../src/backends/raft.ts'
 import { createElection } from '../../src/index.ts'
 import { withFlags } from '../../src/input/shell-command.ts'
 import { createJobs, type CronOptions, type Jobs, type JobWork } from '../../src/jobs/index.ts'
-import { deferred } from '../../src/waiting/deferred.ts'
 import { peerTable } from '../integration/loopback.ts'
 import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { Stage } from './processes.ts'
@@ -76,7 +75,7 @@ it('cancel ends a run, and the trigger that waits for it exits with 1', async ()
 })
 
 it('cancel does not claim that abandoned work has ended', async () => {
-  const { promise: work, resolve: finish } = deferred<void>()
+  const { promise: work, resolve: finish } = Promise.withResolvers<void>()
   await register(() => work, { leaseMs: 3000 })
   await jobs.trigger('report')
   await expect.poll(() => jobs.state.running).toEqual(['report'])

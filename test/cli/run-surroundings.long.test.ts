@@ -66,7 +66,7 @@ const orphans =
   'for i in 1 2 3; do (sleep 0.2 &); done; sleep 1; grep -l "^State:.Z" /proc/[0-9]*/status 2>/dev/null | wc -l'
 
 describe.runIf(mayUnshare)('as the first process (needs root)', { concurrent: true }, () => {
-  test('passes signals and the code on, and reports that it cannot collect orphans', async ({ stage }) => {
+  test('passes signals and the code on, and needs no other init process', async ({ stage }) => {
     const mandate = stage.start([...memory, ...json, '--', node, job, 'orderly'], {}, newPidNamespace)
     await until(
       () => mandate.told('start').length === 1,
@@ -78,7 +78,7 @@ describe.runIf(mayUnshare)('as the first process (needs root)', { concurrent: tr
     await until(() => mandate.told('SIGHUP').length === 1, 'SIGHUP')
     process.kill(first, 'SIGTERM')
     expect(await mandate.ended).toBe(7)
-    expect('execve' in process || mandate.stderr.includes('docker run --init')).toBe(true)
+    expect(mandate.stderr).not.toContain('docker run --init')
   })
 
   test('a command without a handler of its own ends at SIGTERM', async ({ stage }) => {

@@ -1,12 +1,11 @@
 /** A replica's copy of the controls, while a read of them is slow. */
 import { expect, test, vi } from 'vitest'
-import { deferred } from '../../src/waiting/deferred.ts'
 import { POLL_MS, startNightly } from './nightly.ts'
 import { START, testWorld, type Replica } from './replicas.ts'
 
 /** The store answers the next read of the controls at once, but that answer arrives only when the result is called. */
 function delayNextRead({ backend }: Replica): () => void {
-  const arrived = deferred<void>()
+  const arrived = Promise.withResolvers<void>()
   const { read } = backend.memo!
   const spy = vi.spyOn(backend.memo!, 'read').mockImplementation(async (name, o) => {
     if (name !== 'jobs.jobs.controls') return read(name, o)

@@ -4,7 +4,6 @@ import { parseControls } from '../../src/jobs/format/controls.ts'
 import { remoteOperator } from '../../src/jobs/operations/operator.ts'
 import type { MemoBackend } from '../../src/jobs/store/memos.ts'
 import { createElection } from '../../src/election/election.ts'
-import { deferred } from '../../src/waiting/deferred.ts'
 import { failing, POLL_MS, startNightly } from './nightly.ts'
 import { MINUTE_MS, START, testWorld, type World } from './replicas.ts'
 
@@ -61,7 +60,7 @@ test('a request gets a run of its own if the waiting one ends before the request
   await world.pass(100)
   const operator = world.start('operator')
   await world.settle(operator.jobs.trigger('report'))
-  const answered = deferred<void>()
+  const answered = Promise.withResolvers<void>()
   const { read } = operator.backend.memo!
   vi.spyOn(operator.backend.memo!, 'read').mockImplementationOnce((name, o) =>
     read(name, o).then((text) => answered.promise.then(() => text)),

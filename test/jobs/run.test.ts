@@ -1,7 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { MandateError } from '../../src/errors.ts'
 import { createJobs } from '../../src/jobs/index.ts'
-import { deferred } from '../../src/waiting/deferred.ts'
 import { HOUR_MS, MINUTE_MS, START, testWorld, type Replica, type World } from './replicas.ts'
 
 describe('a tick', () => {
@@ -157,7 +156,7 @@ describe('a replica that stalls', () => {
     const replica = world.start('frozen')
     const memo = replica.backend.memo!
     const { read, write } = memo
-    const thawed = deferred<void>()
+    const thawed = Promise.withResolvers<void>()
     let hasFrozen = false
     const freeze = async (name: string): Promise<void> => {
       if (hasFrozen || name !== 'jobs.job.report') return

@@ -6,7 +6,6 @@ import { remoteOperator } from '../../src/jobs/operations/operator.ts'
 import { readJobs, readStoredJob } from '../../src/jobs/operations/read-jobs.ts'
 import type { SeenRequest } from '../../src/jobs/operations/seen-request.ts'
 import { checkedBackend } from '../../src/jobs/options.ts'
-import { deferred } from '../../src/waiting/deferred.ts'
 import {
   DAY_MS,
   failing,
@@ -40,7 +39,7 @@ async function afterThree(work?: WorkOf) {
   }
   /** Sends a request that stalls after its first look at the job, and returns a function that lets it continue. */
   const stalled = async (request: SeenRequest) => {
-    const gate = deferred<void>()
+    const gate = Promise.withResolvers<void>()
     const operator = remoteOperator(backend, 'jobs', (name) => createElection({ name, backend }))
     const sending = operator.requestAsSeen('report', request, async () => {
       const record = await readStoredJob(backend, 'jobs.job.report', signal)

@@ -6,7 +6,6 @@ import type { ManagedSession } from '../../src/runtime/session/managed-session.t
 import type { Claim, SessionDriver, SessionEvents } from '../../src/runtime/session/store-driver.ts'
 import { manualClock } from '../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../src/testing/seeded-random.ts'
-import { deferred, type Deferred } from '../../src/waiting/deferred.ts'
 import { sessionOver } from './driver-session.ts'
 
 export const LEASE_MS = 1_000
@@ -24,10 +23,10 @@ export class ScriptedStore {
   readonly reports: BackgroundFailure[] = []
   readonly session: ManagedSession
   /** The newest call of each kind. */
-  acquiring: Deferred<bigint> = deferred()
-  releasing: Deferred<'released' | 'absent'> = deferred()
-  renewing: Deferred<number | undefined> = deferred()
-  waiting: Deferred<boolean> = deferred()
+  acquiring: PromiseWithResolvers<bigint> = Promise.withResolvers()
+  releasing: PromiseWithResolvers<'released' | 'absent'> = Promise.withResolvers()
+  renewing: PromiseWithResolvers<number | undefined> = Promise.withResolvers()
+  waiting: PromiseWithResolvers<boolean> = Promise.withResolvers()
   /** The claim of the newest `acquire`. */
   claim!: Claim
   events!: SessionEvents
@@ -39,18 +38,18 @@ export class ScriptedStore {
       acquire: (claim) => {
         this.claim = claim
         this.story.push(`acquire ${claim.election}`)
-        return (this.acquiring = deferred()).promise
+        return (this.acquiring = Promise.withResolvers()).promise
       },
       release: ({ election }, { successor }) => {
         this.story.push(
           successor === undefined ? `release ${election}` : `release ${election} to ${successor}`,
         )
-        return (this.releasing = deferred()).promise
+        return (this.releasing = Promise.withResolvers()).promise
       },
-      renew: () => (this.renewing = deferred()).promise,
+      renew: () => (this.renewing = Promise.withResolvers()).promise,
       isWaiting: (_, candidate) => {
         this.story.push(`is ${candidate} waiting?`)
-        return (this.waiting = deferred()).promise
+        return (this.waiting = Promise.withResolvers()).promise
       },
       close: () => Promise.resolve(void this.story.push('close')),
     }

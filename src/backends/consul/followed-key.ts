@@ -3,7 +3,6 @@ import { isError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { isRefusal } from '../../runtime/session/failures.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import type { KeyState, KeyWatches } from './key-watches.ts'
 
@@ -13,7 +12,7 @@ export class FollowedKey {
   /** Set if this process may not read the key. */
   refusal: Error | undefined
   readonly #watch: { close(): void }
-  #changed = deferred<void>()
+  #changed = Promise.withResolvers<void>()
 
   /** `on` is called with each state, before a caller of `next` is woken. */
   constructor(watches: KeyWatches, key: string, on: (state: KeyState) => void) {
@@ -53,7 +52,7 @@ export class FollowedKey {
 
   #wake(): void {
     this.#changed.resolve()
-    this.#changed = deferred()
+    this.#changed = Promise.withResolvers()
   }
 }
 

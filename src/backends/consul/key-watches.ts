@@ -4,7 +4,6 @@
  * elections.
  */
 import { backOffMs } from '../../waiting/back-off.ts'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause, pauseAtMost } from '../../waiting/pause.ts'
 import type { KvEntry } from '../../clients/consul/answers.ts'
 import type { ConsulApi } from '../../clients/consul/api.ts'
@@ -80,7 +79,6 @@ export class KeyWatches {
       options.api.getKey(key, { timeoutMs: REQUEST_TIMEOUT_MS, signal: this.#over.signal }),
     )
     this.#mayList = options.root !== ''
-    allowManyListeners(this.#over.signal)
   }
 
   /** Returns the number of the latest request. Every later request has a higher one. */

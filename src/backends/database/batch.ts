@@ -1,9 +1,8 @@
 import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
-import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import type { Call } from './election-table.ts'
 import type { RequestQueue } from './request-queue.ts'
 
-interface Entry<Item, Answer> extends Deferred<Answer> {
+interface Entry<Item, Answer> extends PromiseWithResolvers<Answer> {
   readonly item: Item
   readonly signal: AbortSignal | undefined
 }
@@ -32,7 +31,7 @@ export class Batch<Item extends { readonly name: string }, Answer> {
 
   /** Resolves with the answer to the whole request. @throws CANCELLED, and what the request throws */
   add(item: Item, signal?: AbortSignal): Promise<Answer> {
-    const entry = { item, signal, ...deferred<Answer>() }
+    const entry = { item, signal, ...Promise.withResolvers<Answer>() }
     this.#waiting.add(entry)
     if (!this.#isDraining) void this.#drain()
     return settledOrAborted(entry.promise, signal)

@@ -1,11 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import type { ModelProcess } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
 import type { View } from './election-table.ts'
 import { isElection } from './row-names.ts'
 
-const signal = allowManyListeners(new AbortController().signal)
+const signal = new AbortController().signal
 const names = (count: number): string[] => Array.from({ length: count }, (_, n) => `job-${n}`)
 const campaigns = (process: ModelProcess, count: number) =>
   Promise.all(names(count).map((name) => process.election(name).campaign()))

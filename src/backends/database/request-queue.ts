@@ -6,7 +6,6 @@
 import { isMandateError, MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { cancelled, settledOrAborted } from '../../waiting/abort.ts'
-import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import { NoAnswer, requestWithin, type RequestLimits } from '../../waiting/within.ts'
 import { BATCH_MAX, type Call } from './election-table.ts'
 
@@ -37,7 +36,10 @@ export class RequestQueue {
   readonly #clock: Clock
   readonly #timeoutMs: number
   readonly #closed: AbortSignal
-  readonly #waiting: Readonly<Record<'renewals' | 'others', Deferred<void>[]>> = { renewals: [], others: [] }
+  readonly #waiting: Readonly<Record<'renewals' | 'others', PromiseWithResolvers<void>[]>> = {
+    renewals: [],
+    others: [],
+  }
   #hasTimedOut = false
   #wasRenewal = false
   #isBusy = false
@@ -55,7 +57,7 @@ export class RequestQueue {
     { signal, isRenewal = false }: RequestOptions = {},
   ): Promise<T> {
     if (this.#isBusy) {
-      const turn = deferred<void>()
+      const turn = Promise.withResolvers<void>()
       this.#waiting[isRenewal ? 'renewals' : 'others'].push(turn)
       await turn.promise
     }

@@ -4,7 +4,6 @@ import type { Metadata } from '../../contract/backend.ts'
 import { isForbidden } from '../../runtime/session/failures.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import { SETTLE_MS } from './cluster.ts'
 import { refuseDuplicate } from './duplicates.ts'
@@ -124,7 +123,7 @@ export class CandidateKey {
    */
   #whenFirst(revision: bigint, queue: Joined): Promise<KeyValue | undefined> {
     const { key, prefix, lease } = this.#options
-    const { promise, resolve, reject } = deferred<KeyValue | undefined>()
+    const { promise, resolve, reject } = Promise.withResolvers<KeyValue | undefined>()
     let isFirst = false
     const lose = (...why: Parameters<Claim['lost']>): void => {
       this.#queue?.close()
@@ -164,7 +163,7 @@ export class CandidateKey {
   }
 
   async #untilGone(key: string): Promise<void> {
-    const { promise, resolve, reject } = deferred<void>()
+    const { promise, resolve, reject } = Promise.withResolvers<void>()
     const range = new KeyRange(
       this.#options,
       { key, isPrefix: false },

@@ -1,6 +1,5 @@
 import { Readable } from 'node:stream'
 import { describe, expect, it, vi } from 'vitest'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
@@ -139,7 +138,6 @@ describe('with many concurrent calls', () => {
       const { clock, cluster } = stage()
       const abort = new AbortController()
       const { signal } = abort
-      allowManyListeners(signal)
       const ask = vi.fn(() => pause(clock, 100))
       const limits = by === 'signal' ? { signal } : { wanted: () => !signal.aborted }
       const called = many(() => cluster.call(ask, { withinMs: 500, ...limits }))

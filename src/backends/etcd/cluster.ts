@@ -7,7 +7,6 @@ import { SharedLogin } from '../../clients/etcd/shared-login.ts'
 import { MandateError } from '../../errors.ts'
 import type { Clock } from '../../seams/clock.ts'
 import { cancelled, linkSignals } from '../../waiting/abort.ts'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { Limiter } from '../../waiting/limiter.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { NoAnswer, requestWithin } from '../../waiting/within.ts'
@@ -104,8 +103,6 @@ export class EtcdCluster {
     this.attemptMs = attemptMs
     this.#endpoints = shuffled(endpoints, random)
     if (credentials !== undefined) this.#login = new SharedLogin(() => this.#logIn(credentials))
-    // Each call adds a listener.
-    allowManyListeners(this.#closed.signal)
   }
 
   get current(): Endpoint {
@@ -261,7 +258,7 @@ export class EtcdCluster {
 
   /** @throws CANCELLED, CLOSED */
   async pause(ms: number, signal?: AbortSignal): Promise<void> {
-    const ends = linkSignals([this.#closed.signal, signal && allowManyListeners(signal)])
+    const ends = linkSignals([this.#closed.signal, signal])
     if (ms > 0) await pauseAtMost(this.clock, ms, ends.signal)
     ends.unlink()
     this.#checkOpen(signal)

@@ -60,7 +60,7 @@ export class Link {
     this.#session = undefined
     const dropped = [...this.#open]
     // Defer this, because the caller may be running inside Node's handler for a reset stream. Another reset there
-    // makes Node 20 loop forever and Node 22 abort.
+    // can make Node loop forever or abort.
     setImmediate(() => {
       for (const [socket, session] of dropped) {
         session.destroy(new Error('the connection was dropped'))

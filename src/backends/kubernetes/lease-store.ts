@@ -10,7 +10,6 @@ import type {
   LeaseStore,
   LeaseWrite,
 } from '../../runtime/record-store/lease-store.ts'
-import { deferred, type Deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import { wentBack } from '../../runtime/store-history.ts'
 import { MandateError } from '../../errors.ts'
@@ -57,7 +56,7 @@ interface Followed {
   /** The holder that this process last tried to replace. Empty if the Lease was free. */
   predecessor?: string
   /** Set when a renewal hits a conflict, and resolved by the next write that does not. */
-  contested?: Deferred<void> | undefined
+  contested?: PromiseWithResolvers<void> | undefined
 }
 
 export class KubernetesLeases implements LeaseStore<LeaseVersion> {
@@ -91,7 +90,7 @@ export class KubernetesLeases implements LeaseStore<LeaseVersion> {
     const followed = this.#lease(this.#options.leaseOf(election))
     const renews = isRenewal(followed.known.seen().record, next)
     const written = await this.#write(election, next, expect, call)
-    if (renews && written.is === 'conflict') followed.contested ??= deferred()
+    if (renews && written.is === 'conflict') followed.contested ??= Promise.withResolvers()
     else {
       followed.contested?.resolve()
       followed.contested = undefined

@@ -7,7 +7,6 @@ import { connect, createServer } from 'node:net'
 import type { Socket } from 'node:net'
 import { join } from 'node:path'
 import type { Clock } from '../../seams/clock.ts'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
 import { pause } from '../../waiting/pause.ts'
 import { isFailedRead, type Folder } from './folder.ts'
 
@@ -64,7 +63,6 @@ export class ProcessLiveness {
     this.#folder = folder
     this.#clock = clock
     this.#changed = changed
-    allowManyListeners(this.#closed.signal)
   }
 
   of(session: string): Promise<ProcessState> {

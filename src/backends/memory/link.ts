@@ -1,5 +1,4 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred, type Deferred } from '../../waiting/deferred.ts'
 
 /** The delay before an unanswered request is sent again, in ms. */
 const RETRY_MS = 100
@@ -59,7 +58,7 @@ export class Link {
    * aborts, but it runs only once. If the process is killed, the promise never settles.
    */
   ask<Answer>(request: () => Answer, signal?: AbortSignal): Promise<Answer> {
-    const answer = deferred<Answer>()
+    const answer = Promise.withResolvers<Answer>()
     let answered: (() => void) | undefined
     let timer: Timer | undefined
     const stop = (): void => {
@@ -126,7 +125,7 @@ export class Link {
 }
 
 /** Runs `request` now, and returns a function that settles `answer` with its outcome. */
-function settled<Answer>(request: () => Answer, answer: Deferred<Answer>): () => void {
+function settled<Answer>(request: () => Answer, answer: PromiseWithResolvers<Answer>): () => void {
   try {
     const value = request()
     return () => answer.resolve(value)

@@ -1,5 +1,4 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { deferred } from '../../waiting/deferred.ts'
 import { firstToOpen } from './first-to-open.ts'
 
 beforeEach(() => {
@@ -13,7 +12,7 @@ function race(client = {}) {
     first,
     ...attempt,
     connection: { close: vi.fn(async () => undefined) },
-    answer: deferred<void>(),
+    answer: Promise.withResolvers<void>(),
   })
   const attempts: ReturnType<typeof attemptAt>[] = []
   const opening = firstToOpen({ client, sentinels: 3, signal: outer.signal, lost }, async (...args) => {

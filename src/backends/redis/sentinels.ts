@@ -158,7 +158,7 @@ export function listenToSentinels(
 }
 
 /**
- * Removes the listener that Node.js 20 leaves on the signal for each failed socket, and returns the retry delay in ms.
+ * Removes the listener that Node.js leaves on the signal for each failed socket, and returns the retry delay in ms.
  */
 function beforeRetry(signal: AbortSignal): number {
   for (const listener of getEventListeners(signal, 'abort'))

@@ -50,11 +50,7 @@ export function bigintOf(value: unknown): bigint | undefined {
 
 /** Like `JSON.stringify` for plain data, but writes a bigint as a JSON number. */
 export function stringifyExact(value: unknown): string {
-  if (typeof value === 'bigint') return value.toString()
-  if (Array.isArray(value)) return `[${value.map(stringifyExact).join(',')}]`
-  if (typeof value === 'object' && value !== null) {
-    const entries = Object.entries(value).filter(([, field]) => field !== undefined)
-    return `{${entries.map(([key, field]) => `${JSON.stringify(key)}:${stringifyExact(field)}`).join(',')}}`
-  }
-  return JSON.stringify(value)
+  return JSON.stringify(value, (_, field: unknown) =>
+    typeof field === 'bigint' ? JSON.rawJSON(String(field)) : field,
+  )
 }

@@ -5,7 +5,6 @@ import { isMandateError } from '../../errors.ts'
 import { printable } from '../../input/control-characters.ts'
 import { checkElectionName } from '../../input/election-name.ts'
 import { readable } from '../../redaction/error-text.ts'
-import { timeLimit } from '../../waiting/within.ts'
 import { message, type Answer } from '../answer.ts'
 import { actionIn, describeAction, type Action, type HandOverAction } from './action.ts'
 import { requestForJob } from './job-requests.ts'
@@ -88,7 +87,7 @@ export class Actions {
     const [ask, handover] = [wayToLeader(), this.handover]
     if (ask === undefined || handover === 'none') return 'the leader cannot be reached from this process'
     if (to !== null && handover === 'to-any') return 'this backend cannot choose a successor'
-    const signal = timeLimit(requestTimeoutOf(backend))
+    const signal = AbortSignal.timeout(requestTimeoutOf(backend))
     const answer = await ask({ election: name, token: BigInt(token), to }, { signal })
     if (answer === 'no-such-candidate') return `'${to}' is not a standby of this election`
     return answer === 'over' ? 'that leadership has ended' : undefined

@@ -16,7 +16,6 @@ import { readCommand, readNoticingCrashes, readStoredJob } from '../../jobs/oper
 import { MOVED_ON, whyNoDismissal } from '../../jobs/operations/seen-request.ts'
 import { checkedBackend } from '../../jobs/options.ts'
 import type { MemoBackend } from '../../jobs/store/memos.ts'
-import { timeLimit } from '../../waiting/within.ts'
 import type { JobAction } from './action.ts'
 
 /** Resolves with the reason why nothing was changed, if that is so. @throws INVALID_OPTIONS, and the store's errors */
@@ -52,14 +51,15 @@ function recordReader(backend: MemoBackend, election: string): () => Promise<Sto
   return () =>
     readConfirmed(
       deadLeaders,
-      (deadRuns) => readNoticingCrashes(backend, election, timeLimit(requestTimeoutOf(backend)), deadRuns),
+      (deadRuns) =>
+        readNoticingCrashes(backend, election, AbortSignal.timeout(requestTimeoutOf(backend)), deadRuns),
       (stored) => [[election, stored && recordOf(stored, [])]],
     )
 }
 
 /** A command of `mandate run --once-per` is listed as a job of its own name, which a real job may have too. */
 async function isRunOfCommand(backend: MemoBackend, name: string, run: AttemptName): Promise<boolean> {
-  const signal = timeLimit(requestTimeoutOf(backend))
+  const signal = AbortSignal.timeout(requestTimeoutOf(backend))
   const command = await readCommand(backend, name, signal).catch(ignoreRefusal)
   if (command === undefined) return false
   if (isSameAttempt(command, run)) return true
@@ -78,7 +78,7 @@ async function dismissCommand(
       refusal = isSameAttempt(record, run) ? whyNoDismissal(record) : MOVED_ON
       return refusal === undefined ? withFailureDismissed(stored, Date.now()) : stored
     },
-    timeLimit(requestTimeoutOf(options.backend) + options.backend.timing.leaseMs),
+    AbortSignal.timeout(requestTimeoutOf(options.backend) + options.backend.timing.leaseMs),
   )
   return holder === undefined ? refusal : `the command is running on '${holder}'`
 }

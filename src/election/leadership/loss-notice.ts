@@ -1,7 +1,6 @@
 import type { LossReason } from '../../contract/backend.ts'
 import { LateSignal } from '../../seams/late-signal.ts'
 import { inCurrentContext } from '../../waiting/async-context.ts'
-import { forManyRequests } from '../../waiting/call-signal.ts'
 import type { UserWork } from '../../waiting/inside-work.ts'
 
 /** The signals and `lost` of one leadership. It remembers whether the work could have learned of the loss. */
@@ -27,7 +26,7 @@ export class LossNotice {
 
   get leaseSignal(): AbortSignal {
     this.#isWatched = true
-    return forManyRequests(this.#leaseSignal.signal)
+    return this.#leaseSignal.signal
   }
 
   get lost(): Promise<LossReason> {

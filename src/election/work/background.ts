@@ -1,5 +1,4 @@
 import type { Guarantee } from '../../contract/backend.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import type { LeaderOf } from '../observe/leader.ts'
 import type { LeadershipBase } from '../leadership/leadership-api.ts'
@@ -16,7 +15,7 @@ export class BackgroundCampaign {
   /** The last leader that was observed. Undefined while this candidate leads. */
   leader: LeaderOf<Guarantee> | undefined
   readonly #source: StateSource
-  readonly #accepted = deferred<void>()
+  readonly #accepted = Promise.withResolvers<void>()
   #isRunning = false
   #isLeading = false
   #observing: AbortController | undefined

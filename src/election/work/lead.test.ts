@@ -3,7 +3,6 @@ import { createElection } from '../election.ts'
 import type { Leadership } from '../leadership/leadership.ts'
 import { MandateError } from '../../errors.ts'
 import { staleToken } from '../../fencing/guard.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { ScriptedArbiter } from '../../../test/support/scripted-arbiter.ts'
 import { testCluster } from '../../testing/test-cluster.ts'
 
@@ -154,7 +153,7 @@ describe('lead()', () => {
     ['never ends', () => new Promise(() => undefined)],
   ])('campaigns again after a pause without asking onError, if the work %s', async (_, work) => {
     const { election, clock, win } = scripted()
-    const step = deferred<void>()
+    const step = Promise.withResolvers<void>()
     const result = election.lead(
       async (leadership) => (leadership.token === 1n ? work(leadership, step.promise) : 'led again'),
       { onError: () => 'stop', drainMs: 10 },

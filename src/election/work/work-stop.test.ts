@@ -1,7 +1,6 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { BackgroundFailure, Metadata } from '../../contract/backend.ts'
 import { testCluster } from '../../testing/test-cluster.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { UNCAUGHT_COUNTS_MS, UserWork } from '../../waiting/inside-work.ts'
 import type { ElectionSettings } from '../options.ts'
 import { stuckWorkOf } from '../reports/stuck-report.ts'
@@ -27,7 +26,7 @@ function scene({ operatorRequests = true } = {}) {
   }
   const stop = new WorkStop(settings as unknown as ElectionSettings, holder)
   const wait = (options?: WaitOptions) => {
-    const working = deferred<void>()
+    const working = Promise.withResolvers<void>()
     const startMs = clock.monotonicMs()
     const ended = stop
       .wait(working.promise, options)
@@ -189,7 +188,7 @@ describe('stuck work', () => {
 
   it('of the oldest key is published, one request at a time, until the store has answered', async () => {
     const { cluster, holder, wait, published } = scene()
-    const answer = deferred<boolean>()
+    const answer = Promise.withResolvers<boolean>()
     holder.publish.mockReturnValueOnce(answer.promise).mockResolvedValueOnce(false)
     const first = wait({ key: 'first' })
     wait({ key: 'second' })

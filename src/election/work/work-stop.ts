@@ -3,7 +3,6 @@ import type { Metadata } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
 import { formatDuration } from '../../input/duration.ts'
 import type { Timer } from '../../seams/clock.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import type { UserWork } from '../../waiting/inside-work.ts'
 import type { ElectionSettings } from '../options.ts'
 import { moreUrgent, stopTimes, type StopKind } from './stop-rule.ts'
@@ -82,7 +81,7 @@ export class WorkStop {
    * TIMEOUT for the caller to report if the limit passes first. Never rejects.
    */
   wait(working: Promise<unknown>, options: WaitOptions = {}): Promise<MandateError<'TIMEOUT'> | undefined> {
-    const { promise, resolve } = deferred<MandateError<'TIMEOUT'> | undefined>()
+    const { promise, resolve } = Promise.withResolvers<MandateError<'TIMEOUT'> | undefined>()
     const wait: Wait = { options, startMs: this.#nowMs, since: this.#settings.env.clock.wallMs(), resolve }
     const stopped = (): void => this.#finish(wait)
     this.#waits.add(wait)

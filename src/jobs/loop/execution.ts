@@ -5,7 +5,6 @@ import { MandateError } from '../../errors.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { storedError } from '../../redaction/stored-error.ts'
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import type { RunEnd } from '../format/record.ts'
 import { stoppedBecause, type AbortReason } from '../format/stop-reasons.ts'
 import type { JobSettings } from '../options.ts'
@@ -70,9 +69,9 @@ export class Execution {
   readonly #settings: JobSettings
   readonly #clock: Clock
   readonly #reasons = new Set<AbortReason>()
-  readonly #releasable = deferred<void>()
-  readonly #abandoned = deferred<Abandoned>()
-  readonly #over = deferred<void>()
+  readonly #releasable = Promise.withResolvers<void>()
+  readonly #abandoned = Promise.withResolvers<Abandoned>()
+  readonly #over = Promise.withResolvers<void>()
   #isHandover = false
   #onHandover: ((isHandover: boolean) => void) | undefined
   #isOver = false

@@ -27,7 +27,6 @@ import type { BackendEnv, Metadata } from '../../contract/backend.ts'
 import type { LeaseRecord, LeaseSeen, LeaseWrite } from './lease-store.ts'
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
 import type { StoreRequests } from './store-requests.ts'
 
@@ -50,7 +49,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   readonly #watch: WatchShare<V>
   readonly #closed = new AbortController()
   #state: LeaseState<V>
-  #granted = deferred<bigint>()
+  #granted = Promise.withResolvers<bigint>()
   /** Settles when the request in flight has finished. */
   #answered: Promise<void> = Promise.resolve()
   #update: { readonly metadata: Metadata; readonly settle: (isPublished: boolean) => void } | undefined
@@ -68,7 +67,7 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 
   acquire(): Promise<bigint> {
-    this.#granted = deferred()
+    this.#granted = Promise.withResolvers()
     this.#step({ type: 'start' })
     return this.#granted.promise
   }

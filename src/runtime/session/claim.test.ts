@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest'
-import { deferred } from '../../waiting/deferred.ts'
 import { forbidden, LEASE_MS, noAnswer, ScriptedStore } from '../../../test/support/scripted-store.ts'
 
 describe('a driver that reports a loss', () => {
@@ -92,7 +91,7 @@ describe('an update of the metadata', () => {
   })
 
   it('is answered before the release is sent, so that it cannot write the record back', async () => {
-    const updating = deferred<boolean>()
+    const updating = Promise.withResolvers<boolean>()
     const store = new ScriptedStore({ updateMetadata: () => updating.promise })
     const candidacy = await store.win(1n)
     void candidacy.proclaim({}, {})

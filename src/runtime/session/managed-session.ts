@@ -23,8 +23,6 @@ import type {
 } from '../../contract/backend.ts'
 import type { Instant } from '../../seams/clock.ts'
 import { orAborted } from '../../waiting/abort.ts'
-import { allowManyListeners } from '../../waiting/call-signal.ts'
-import { deferred } from '../../waiting/deferred.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { answerWithin } from '../../waiting/within.ts'
 import { closeDriver } from './close-driver.ts'
@@ -110,8 +108,6 @@ export class ManagedSession implements Session {
     this.#driver = driver
     this.scope = driver.scope
     this.releaseAtExit = driver.releaseAtExit?.bind(driver)
-    // Every candidacy of the session may listen, so thousands of listeners are not a leak.
-    allowManyListeners(this.#over.signal)
     this.#host = this.#hostOfCandidacies()
     if (grantedMs !== undefined) this.onRenewed = (listener) => void this.#renewalListeners.push(listener)
     if (ticket !== undefined) this.ticket = () => ticket.call(driver, this.#held())
@@ -252,7 +248,7 @@ export class ManagedSession implements Session {
   #abandon(cause: unknown): void {
     // If each election has its own lease, that lease expires by itself.
     if (this.#driver.grantedMs === undefined || this.#forgotten !== undefined) return
-    const forgotten = deferred<unknown>()
+    const forgotten = Promise.withResolvers<unknown>()
     this.#forgotten = forgotten.promise
     const isLeading = this.#held().length > 0 && this.#host.liveRenewal(undefined) !== undefined
     this.#ended('session-lost', cause)

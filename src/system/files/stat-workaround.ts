@@ -2,8 +2,8 @@ import { readFileSync, statSync } from 'node:fs'
 import { dirname } from 'node:path'
 
 /**
- * Works around a bug in Node.js 20 and 22. After a `stat` of a socket or a pipe, the module loader stops following
- * symlinks, so packages under pnpm cannot find their dependencies. A `stat` of any folder resets that.
+ * Works around a bug that Node.js 26.0 still has. After a `stat` of a socket or a pipe, the module loader stops
+ * following symlinks, so packages under pnpm cannot find their dependencies. A `stat` of any folder resets that.
  */
 export function resetLastStat(folder: string): void {
   try {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
 
-import { deferred } from '../../waiting/deferred.ts'
 import { begun } from './scene.ts'
 import { theme } from './theme.ts'
 
@@ -29,7 +28,7 @@ export const tryLead = theme('try once', ({ it, when }) => {
 
   it('of three simultaneous calls of tryLead(), exactly one runs', async (scene) => {
     const all = [await scene.candidate('a'), await scene.candidate('b'), await scene.candidate('c')]
-    const othersSkipped = deferred<void>()
+    const othersSkipped = Promise.withResolvers<void>()
     let skips = 0
     const trying = all.map(async ({ election }) => {
       const { ran } = await election.tryLead(() => othersSkipped.promise)

@@ -90,12 +90,7 @@ const TABLE: readonly (readonly [keyof typeof programs, readonly Kind[], Outcome
   ['other code throws, and a handler closes and exits', PLAIN, CUT_OFF],
   ['other code throws, and a handler closes', PLAIN, OVERLAPS],
   ['other code throws, a handler closes, and the work obeys its signal', PLAIN, FINISHES],
-  // Before Node.js 24, the timer keeps the context of the handler.
-  [
-    'a timer throws once, and soon afterwards closes and exits',
-    ['lead'],
-    parseInt(process.versions.node) < 24 ? CUT_OFF : FINISHES,
-  ],
+  ['a timer throws once, and soon afterwards closes and exits', ['lead'], FINISHES],
   ['SIGTERM: the work has thrown before', PLAIN, CUT_OFF],
   ['SIGTERM: other code has thrown before, and a handler exits', PLAIN, FINISHES],
   ['SIGTERM: other code has thrown before', PLAIN, FINISHES],

@@ -3,7 +3,6 @@ import { closeSync, openSync } from 'node:fs'
 import { EventEmitter, on } from 'node:events'
 import type { Exclusivity, LossReason } from '../../../contract/backend.ts'
 import { MandateError } from '../../../errors.ts'
-import { timeLimit } from '../../../waiting/within.ts'
 import type { Timing } from '../../../lease/timing.ts'
 import { writeFully } from '../../terminal/streams.ts'
 import { monotonicMs } from './leadership-spans.ts'
@@ -133,7 +132,7 @@ export class EventLog extends EventEmitter<{ event: [Recorded] }> {
     expected: string,
     fits: (event: Recorded<Name>) => boolean,
   ): Promise<Recorded<Name>> {
-    const signal = AbortSignal.any([this.stop, timeLimit(WAIT_MAX_MS)])
+    const signal = AbortSignal.any([this.stop, AbortSignal.timeout(WAIT_MAX_MS)])
     const events = on(this, 'event', { signal }) as AsyncIterable<[Recorded]>
     try {
       for await (const [event] of events) {

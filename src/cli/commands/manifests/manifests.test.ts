@@ -202,9 +202,9 @@ describe('deploy/Dockerfile', () => {
     expect(copies.filter((path) => !allowed.includes(`!${path}`))).toEqual([])
   })
 
-  it('uses a Node.js version on which `mandate run` can be PID 1', () => {
+  it('uses a version of Node.js that Mandate supports', () => {
     const majors = lines.flatMap((line) => /^FROM node:(\d+)/.exec(line)?.[1] ?? [])
-    expect(majors.map(Number).every((major) => major >= 24)).toBe(true)
+    expect(majors.map(Number).every((major) => major >= 26)).toBe(true)
   })
 })
 

@@ -30,16 +30,12 @@ while [ "$code" -eq 137 ] && [ $tenths -lt ${afterKillTenths} ] && kill -0 -1 2>
 done
 exit "$code"`
 
-/** `process.execve` exists from Node.js 22.15 on. */
-type Execve = (file: string, args: readonly string[], env: Environment) => never
-
 /** If this process is PID 1, replaces it with the script above, which runs the same command line as its child. */
 export function becomeInit(): void {
-  const { execve } = process as { execve?: Execve }
   if (process.ppid === 1) unpackVariables(process.env)
-  if (!isFirstProcess() || execve === undefined || !existsSync('/bin/sh')) return
+  if (!isFirstProcess() || !existsSync('/bin/sh')) return
   const again = [process.execPath, ...process.execArgv, ...process.argv.slice(1)]
-  execve.call(process, '/bin/sh', ['/bin/sh', '-c', initScript, 'sh', ...again], packVariables(process.env))
+  process.execve?.('/bin/sh', ['/bin/sh', '-c', initScript, 'sh', ...again], packVariables(process.env))
 }
 
 const PACKED = '_MANDATE_PACKED_'

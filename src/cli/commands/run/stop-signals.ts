@@ -6,7 +6,6 @@
  * if their parent dies of it, and after a delay if a shell holds it back or their parent has exited. A wrapper that
  * swallows the signal looks just like a worker that is finishing its batch, so that takes `--signal-group-after`.
  */
-import { deferred, type Deferred } from '../../../waiting/deferred.ts'
 import { exitCodeOfSignal } from '../../terminal/exit-codes.ts'
 import type { WardenLink } from './warden-link.ts'
 import type { Leftover, StopReach } from './warden-protocol.ts'
@@ -32,7 +31,7 @@ export class StopSignals {
   #groupTimer: NodeJS.Timeout | undefined
   #spared: readonly Leftover[] = []
   /** Set while the warden is checking whether the stop has stalled. */
-  #check: Deferred<void> | undefined
+  #check: PromiseWithResolvers<void> | undefined
   /** Set while the signal for the processes outside the group is pending. */
   #lateTimer: NodeJS.Timeout | undefined
 
@@ -72,7 +71,7 @@ export class StopSignals {
     this.#groupTimer = setInterval(() => {
       this.#isOverdue = true
       if (this.#options.signalGroupAfter !== undefined) return this.widen()
-      this.#check ??= deferred()
+      this.#check ??= Promise.withResolvers()
       this.#send(signal, 'group-if-stalled')
     }, this.groupAfterMs)
     if (this.#hasExited) this.#signalOthersLate()

@@ -1,6 +1,6 @@
 import { constants } from 'node:os'
 
-/** The code of a system error, or an empty string. Node.js 20 has only a number for EDQUOT. */
+/** The code of a system error, or an empty string. Node.js has only a number for EDQUOT. */
 export function codeOf(error: unknown): string {
   const { code = '', errno } = error as NodeJS.ErrnoException
   const quota = -constants.errno.EDQUOT

@@ -25,7 +25,7 @@ export class PiggybackSender {
    * same key.
    */
   sendLazily(to: PeerId, message: PeerMessage, key: string): void {
-    this.#waiting.set(to, (this.#waiting.get(to) ?? new Map<string, PeerMessage>()).set(key, message))
+    this.#waiting.getOrInsertComputed(to, () => new Map()).set(key, message)
   }
 
   flush(): void {

@@ -39,7 +39,7 @@ export class SessionClosings {
   }
 
   close(link: Link, session: SessionKey): void {
-    this.#links.set(session, (this.#links.get(session) ?? new Set<Link>()).add(link))
+    this.#links.getOrInsertComputed(session, () => new Set()).add(link)
     if (this.#registry.sessions.has(session)) return this.#duties.propose(session)
     this.#duties.read((ok) => {
       if (this.#links.get(session)?.has(link) !== true) return

@@ -24,7 +24,6 @@ import {
 import { PeerStatusRequests } from './peer-status-requests.ts'
 import { reportingSlowLink } from './slow-link.ts'
 import { unreachableMessage } from './refusals.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 import { commonKind, type Problem } from '../../../errors/kinds.ts'
 
 export type { ClusterView, StatusRequest } from './cluster-view.ts'
@@ -139,7 +138,7 @@ export class ClusterAccess<ToPeer, FromHolder, ToHolder extends { readonly type:
   async status({ isEnough, ...request }: StatusRequest): Promise<ClusterView> {
     const peers = this.#options.gateways ?? this.#options.peers
     const { length } = Object.keys(peers)
-    const enough = deferred<Problem>()
+    const enough = Promise.withResolvers<Problem>()
     let isOver = false
     const ask = async (peer: string): Promise<PeerStatus | Problem> => {
       const answer = await Promise.race([this.ask(peer, request), enough.promise])

@@ -3,7 +3,6 @@ import type { ConnectGateway, GatewayLink } from '../../cluster/wire/gateway-lin
 import type { Clock, Timer } from '../../../seams/clock.ts'
 import type { Cancellable } from '../../../contract/backend.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 
 export interface LinkRequest<FromHolder, ToHolder, Answer> {
   readonly message: FromHolder
@@ -26,7 +25,7 @@ export async function requestOverLink<FromHolder, ToHolder, Answer>(
   { message: request, answer: read }: LinkRequest<FromHolder, ToHolder, Answer>,
   { clock, everyMs, signal }: LinkRequestOptions,
 ): Promise<Answer> {
-  const { promise, resolve, reject } = deferred<Answer>()
+  const { promise, resolve, reject } = Promise.withResolvers<Answer>()
   let timer: Timer | undefined
   let unanswered = 0
   const link: GatewayLink<FromHolder> = connect({

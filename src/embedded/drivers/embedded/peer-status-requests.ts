@@ -5,7 +5,6 @@ import { setHandshakeTimer } from '../../cluster/links/handshake-timeout.ts'
 import type { StatusQuery, StatusResponse } from '../../cluster/wire/memos.ts'
 import type { Clock, Timer } from '../../../seams/clock.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 import type { Problem } from '../../../errors/kinds.ts'
 
 /** This many memos of the largest size fit into the queue of a connection. */
@@ -71,7 +70,7 @@ export class PeerStatusRequests {
     timeoutMs,
     connectedMs,
   }: StatusRequestOptions): Promise<StatusResponse | Problem> {
-    const { promise: answer, resolve: settle } = deferred<StatusResponse | Problem>()
+    const { promise: answer, resolve: settle } = Promise.withResolvers<StatusResponse | Problem>()
     let timer: Timer | undefined
     const wait = (ms: number): void => {
       timer?.cancel()

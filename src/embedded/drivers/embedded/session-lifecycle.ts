@@ -7,7 +7,6 @@ import type { MandateError } from '../../../errors.ts'
 import type { BackendEnv, Cancellable, LossReason } from '../../../contract/backend.ts'
 import type { SessionDriver, SessionEvents } from '../../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 import { sessionClosed } from './refusals.ts'
 import { toError } from '../../cluster/wire/error-reply.ts'
 
@@ -50,8 +49,8 @@ export class SessionLifecycle<FromHolder, ToHolder> {
   readonly ended: Promise<void>
   readonly #options: EmbeddedSessionOptions<FromHolder, ToHolder>
   readonly #deps: SessionDeps<ToHolder>
-  readonly #opening = deferred<void>()
-  readonly #ending = deferred<void>()
+  readonly #opening = Promise.withResolvers<void>()
+  readonly #ending = Promise.withResolvers<void>()
   #phase: SessionPhase = 'opening'
   #isUp = false
 

@@ -3,7 +3,6 @@ import type { Exclusivity, LossReason, Metadata } from '../../../contract/backen
 import { otherExclusivity } from '../../../contract/other-exclusivity.ts'
 import type { Claim } from '../../../runtime/session/store-driver.ts'
 import { settledOrAborted } from '../../../waiting/abort.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 
 /**
  * The requests that a candidacy sends through its engine. A wait ends after a lease without an answer, or by its
@@ -32,7 +31,7 @@ export class EngineCandidacy {
   readonly won: Promise<bigint>
   readonly #claim: Claim
   readonly #tokenBase: bigint
-  readonly #won = deferred<bigint>()
+  readonly #won = Promise.withResolvers<bigint>()
   #isGranted = false
   #token: number | null = null
 

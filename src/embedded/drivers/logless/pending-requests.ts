@@ -1,6 +1,5 @@
 /** Unanswered requests to the cluster. Each stays open for one lease, after which its subject has expired. */
 import type { Clock } from '../../../seams/clock.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
 
 interface PendingRequest<Answer> {
@@ -29,7 +28,7 @@ export class PendingRequests<About, Answer> {
 
   /** Resolves with the answer, or with null if the signal aborted, a lease passed or the session ended. */
   async ask(about: About, { signal, number = 0, send }: Asked): Promise<Answer | null> {
-    const { promise, resolve } = deferred<Answer | null>()
+    const { promise, resolve } = Promise.withResolvers<Answer | null>()
     const request = { number, settle: resolve }
     const open = this.#open.get(about) ?? new Set()
     this.#open.set(about, open.add(request))

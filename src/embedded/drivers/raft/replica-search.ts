@@ -6,7 +6,6 @@ import { MandateError } from '../../../errors.ts'
 import type { Clock } from '../../../seams/clock.ts'
 import type { Connector } from '../../../seams/connector.ts'
 import { cancelled, settledOrAborted } from '../../../waiting/abort.ts'
-import { deferred } from '../../../waiting/deferred.ts'
 import { answerWithin } from '../../../waiting/within.ts'
 
 const LOOK_UP_MS = 30_000
@@ -133,7 +132,7 @@ export class ReplicaSearch {
 
   #ask(addresses: readonly string[], { scope, proposal }: SearchRequest): Promise<View> {
     const { connector, clock, signal } = this.#options
-    const enough = deferred<void>()
+    const enough = Promise.withResolvers<void>()
     const ask = async (address: string, options: DiscoveryOptions): Promise<Answer> => {
       const asked = this.#askOne(address, options)
       const answer = await Promise.race([asked, enough.promise])

@@ -4,12 +4,11 @@ import { AWAITS_EXPIRY } from '../../protocols/registry/registry.ts'
 import type { FreedReason, RequestResult } from '../../protocols/registry/types.ts'
 import type { LossReason } from '../../../contract/backend.ts'
 import type { Claim } from '../../../runtime/session/store-driver.ts'
-import type { Deferred } from '../../../waiting/deferred.ts'
 import type { Pending } from './request-batches.ts'
 
 export interface TrackedClaim {
   readonly claim: Claim
-  readonly won: Deferred<bigint>
+  readonly won: PromiseWithResolvers<bigint>
   state:
     /** The campaign is on its way to the log: a grant that comes now belongs to an earlier claim. */
     | { readonly is: 'asking'; readonly campaign: Pending }

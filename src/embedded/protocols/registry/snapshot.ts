@@ -73,8 +73,6 @@ export function restoreRegistry(registry: Registry, { sessions, elections, vacan
         ...holder,
       },
       queue: queueOf(queue),
-      // The spread comes last. In Node.js 20, an object that starts with one and then gains fields takes four times the
-      // memory.
       ...election,
     })
   }
