@@ -1,7 +1,7 @@
 # The image of `mandate serve`, and what an image of your own takes `mandate run` from (docs/backends/kubernetes.md).
 # Build in the root of the repository: docker build -f deploy/Dockerfile -t mandate:0.12.0 .
 
-FROM node:24-bookworm-slim AS build
+FROM node:26-bookworm-slim AS build
 WORKDIR /build
 COPY package.json package-lock.json .npmrc ./
 RUN npm ci --ignore-scripts
@@ -9,7 +9,7 @@ RUN npm ci --ignore-scripts
 COPY . .
 RUN npm run build && npm prune --omit=dev
 
-FROM node:24-bookworm-slim
+FROM node:26-bookworm-slim
 ENV NODE_ENV=production
 COPY --from=build /build/node_modules /opt/mandate/node_modules
 COPY --from=build /build/lib /opt/mandate/lib

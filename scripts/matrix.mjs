@@ -9,11 +9,11 @@ import { dashboardInNest, dashboardInNext } from './matrix/dashboard.mjs'
 import { checkInOrder, finish, folder, node, npmInstall, pack, project, root, run } from './matrix/runner.mjs'
 
 const TOOLS = [
-  ...['typescript@5.9', '@types/node@20', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
-  ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1', 'rollup@4', '@rollup/plugin-node-resolve@16'],
+  ...['typescript@5.9', '@types/node@26', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
+  ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1', 'rollup@5', '@rollup/plugin-node-resolve@16'],
 ]
-/** The list includes early releases, because their libuv behaves differently. */
-const NODE_VERSIONS = ['20.19', '22.3', '22.14', '22', '24.0', '24', '26']
+/** The oldest release that `engines` allows, and the newest. */
+const NODE_VERSIONS = ['26.0', '26']
 
 async function withPeers(cwd, args, program = process.execPath, env = {}) {
   const [a, b, c] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`)

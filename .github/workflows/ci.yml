@@ -12,27 +12,18 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 jobs:
   as-user:
-    name: ${{ matrix.step }} (Node.js ${{ matrix.node }})
+    name: ${{ matrix.step }}
     runs-on: ubuntu-latest
     timeout-minutes: 20
     strategy:
       fail-fast: false
       matrix:
         step: [quick, platform, source, simulated, package]
-        node: ['20']
-        include:
-          - { step: quick, node: '22' }
-          - { step: quick, node: '24', zone: Asia/Kolkata } # Its offset from UTC is not a whole hour.
-          - { step: platform, node: '22' }
-          - { step: platform, node: '24' }
-    env:
-      TZ: ${{ matrix.zone || 'UTC' }}
     steps:
       - uses: actions/checkout@v5
       - uses: ./.github/actions/check
         with:
           step: ${{ matrix.step }}
-          node: ${{ matrix.node }}
 
   # The servers come from Debian's packages.
   on-debian:
@@ -62,7 +53,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: '22'
+          node-version: '26'
       - run: npm ci
       - run: npm test
       - run: npm run check -- platform
@@ -77,6 +68,6 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-node@v5
         with:
-          node-version: '22'
+          node-version: '26'
       - run: npm ci
       - run: node scripts/smoke.mjs

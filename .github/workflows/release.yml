@@ -37,7 +37,7 @@ jobs:
           fetch-depth: 0 # The matrix installs the package from this repository.
       - uses: actions/setup-node@v5
         with:
-          node-version: 24
+          node-version: '26'
           registry-url: https://registry.npmjs.org
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"

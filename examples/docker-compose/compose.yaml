@@ -1,7 +1,7 @@
 # Three replicas, and the database in which they elect.
 services:
   app:
-    image: node:22
+    image: node:26
     # Your own image has the application in it.
     volumes: ['../..:/app:ro']
     working_dir: /app

@@ -30,7 +30,7 @@ const SLOW = [
   /^test\/servers\/mongodb\/(router|standalone)-conformance\./,
 ]
 
-/** Long tests of sockets, files and signals, which also run on macOS and on each version of Node.js. */
+/** Long tests of sockets, files and signals, which also run on macOS. */
 const PLATFORM = [
   'src/backends/local/portable.long.test.ts',
   'src/embedded/cluster/log/lock-folder.long.test.ts',

@@ -55,7 +55,7 @@ function projectWith(name, files) {
 
 export async function dashboardInNext(tarball) {
   const path = projectWith('next', NEXT_FILES)
-  await npmInstall(path, tarball, 'next@15', 'react@19', 'react-dom@19')
+  await npmInstall(path, tarball, 'next@16', 'react@19', 'react-dom@19')
   const env = { NEXT_TELEMETRY_DISABLED: '1', ELECTIONS: join(path, 'elections') }
   await run(path, process.execPath, ['node_modules/next/dist/bin/next', 'build'], env)
   // The standalone build has to do without the package's files.
@@ -65,7 +65,7 @@ export async function dashboardInNext(tarball) {
 
 export async function dashboardInNest(tarball) {
   const path = projectWith('nest', NEST_FILES)
-  const nest = ['common', 'core', 'platform-express'].map((name) => `@nestjs/${name}@11`)
+  const nest = ['common', 'core', 'platform-express'].map((name) => `@nestjs/${name}@12`)
   await npmInstall(path, tarball, ...nest, 'reflect-metadata@0.2', 'rxjs@7', 'typescript@5.9')
   const flags = ['--noCheck', '--experimentalDecorators', '--module', 'nodenext', '--target', 'es2022']
   await node(path, 'node_modules/typescript/bin/tsc', 'main.ts', ...flags)

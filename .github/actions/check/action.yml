@@ -4,15 +4,12 @@ inputs:
   step:
     description: The name of the step.
     required: true
-  node:
-    description: The version of Node.js.
-    default: '20'
 runs:
   using: composite
   steps:
     - uses: actions/setup-node@v5
       with:
-        node-version: ${{ inputs.node }}
+        node-version: '26'
     # MongoDB, kube-apiserver and the newer servers come from conda-forge.
     - if: job.container.id
       uses: mamba-org/setup-micromamba@v3
