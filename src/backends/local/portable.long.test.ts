@@ -1,8 +1,10 @@
 /** The contract tests of `local()` as it works on macOS and Windows, with real files and virtual time. */
 import { mkdtempSync, rmSync } from 'node:fs'
+import type * as Files from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
+import { vi } from 'vitest'
 import { skip } from '../../../test/conformance/any-store.ts'
 import { playConformance } from '../../../test/conformance/play.ts'
 import { mortalClock, type MortalClock } from '../../../test/integration/mortal-clock.ts'
@@ -12,6 +14,19 @@ import { recordStoreCapabilities } from '../../runtime/record-store/define-recor
 import type { ConformanceWorld } from '../../testing/conformance.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { local } from '../local.ts'
+
+/** Node.js does not list a pending `readFile` or `writeFile` among its active resources, so they are counted here. */
+const files = vi.hoisted(() => ({ pending: 0 }))
+vi.mock('node:fs/promises', async (load) => {
+  const real = await load<typeof Files>()
+  const counted =
+    (call: (...args: never[]) => Promise<unknown>) =>
+    (...args: never[]) => {
+      files.pending++
+      return call(...args).finally(() => files.pending--)
+    }
+  return { ...real, readFile: counted(real.readFile), writeFile: counted(real.writeFile) }
+})
 
 const LEASE_MS = 1000
 const STEP_MS = 20
@@ -82,5 +97,5 @@ function world(): ConformanceWorld {
 
 async function filesAreIdle(): Promise<void> {
   const isBusy = () => process.getActiveResourcesInfo().some((type) => /^FSReq|CloseReq$/.test(type))
-  while (isBusy()) await sleep(1)
+  while (files.pending > 0 || isBusy()) await sleep(1)
 }
