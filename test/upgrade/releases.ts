@@ -1,6 +1,6 @@
 /** The releases in `releases.json`, each built from its commit with the checkout's `node_modules`. */
 import { execFile } from 'node:child_process'
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs'
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { hasHistory, NO_HISTORY, releaseCommits } from '../../scripts/check/history.mjs'
@@ -59,9 +59,16 @@ export async function built(version: string): Promise<Build> {
     await execute('tar', ['-xf', 'source.tar'], { cwd })
     rmSync(join(cwd, 'source.tar'))
     symlinkSync('../../../node_modules', join(cwd, 'node_modules'))
-    await execute('npm', ['run', 'build'], { cwd }).catch((error: Error & { stdout: string }) => {
-      throw new Error(`${version} does not build: ${error.message}${error.stdout}`)
-    })
+    // The release was type-checked with the libraries of its time, whose types have changed since.
+    const { scripts } = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')) as {
+      scripts: { build: string }
+    }
+    const unchecked = scripts.build.replace('tsc ', 'tsc --noCheck ')
+    await execute('npm', ['exec', '--call', unchecked], { cwd }).catch(
+      (error: Error & { stdout: string }) => {
+        throw new Error(`${version} does not build: ${error.message}${error.stdout}`)
+      },
+    )
     renameSync(cwd, folder)
   } catch (error) {
     // Another test file may have built it meanwhile.
