@@ -12,7 +12,7 @@ const TOOLS = [
   ...['typescript@5.9', '@types/node@26', 'jest@30', 'pnpm@12', 'yarn@1', 'yarn4@npm:@yarnpkg/cli-dist@4'],
   ...['esbuild@0', 'webpack@5', 'vite@8', 'rolldown@1', 'rollup@5', '@rollup/plugin-node-resolve@16'],
 ]
-/** The oldest release that `engines` allows, and the newest. */
+/** The oldest version that Mandate supports, and the latest release of Node.js 26. */
 const NODE_VERSIONS = ['26.0', '26']
 
 async function withPeers(cwd, args, program = process.execPath, env = {}) {

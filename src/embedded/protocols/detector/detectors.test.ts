@@ -149,7 +149,7 @@ describe('phi detector', () => {
     expect(Number.isFinite(phiOf(1000))).toBe(true)
   })
 
-  it('suspects a silence exactly when phi reaches the threshold', async () => {
+  it('suspects a silent peer exactly when phi reaches the threshold', async () => {
     await fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 10, max: 200 }), { minLength: 10, maxLength: 80 }),

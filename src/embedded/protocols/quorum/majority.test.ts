@@ -182,7 +182,7 @@ describe('against a second implementation that enumerates every group', () => {
     )
   })
 
-  it('quorumIndex agrees', async () => {
+  it('quorumIndex gives the same index as the naive version', async () => {
     const someIndexes = fc.record(
       { a: fc.nat(20), b: fc.nat(20), c: fc.nat(20), d: fc.nat(20), e: fc.nat(20), f: fc.nat(20) },
       { noNullPrototype: true },
