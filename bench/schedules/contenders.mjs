@@ -1,6 +1,6 @@
-// Three ways to run a schedule for each customer. All do the work of examples/schedules/sync.js.
+// Three ways to run a schedule for each customer. All do the work of examples/customer-schedules/sync.js.
 import pg from 'pg'
-import { download, store } from '../../examples/schedules/sync.js'
+import { download, store } from '../../examples/customer-schedules/sync.js'
 import { requireAlternative } from '../harness/alternatives.mjs'
 import { sleep } from '../harness/figures.mjs'
 
@@ -22,13 +22,13 @@ export const contenders = {
   Mandate: {
     stores: ['postgres'],
     async register({ pool, customersAt }) {
-      const { saveSchedule } = await import('../../examples/schedules/save-schedule.js')
+      const { saveSchedule } = await import('../../examples/customer-schedules/save-schedule.js')
       await inBatches(customersAt(Date.now() - MINUTE_MS), (customer) => saveSchedule(pool, customer))
     },
     prepare({ urls }) {
       process.env.DATABASE_URL = urls.postgres
       // The program runs until it is killed.
-      void import('../../examples/schedules/main.js')
+      void import('../../examples/customer-schedules/main.js')
     },
     makeDue: ({ pool }, atMs) => pool.query('UPDATE customers SET next_run_at = $1', [new Date(atMs)]),
   },

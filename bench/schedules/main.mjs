@@ -1,4 +1,4 @@
-// Ten thousand customers with 400 schedules that are due together: examples/schedules/ as printed, beside two job queues.
+// Ten thousand customers with 400 schedules that are due together: examples/customer-schedules/ as printed, beside two job queues.
 import { readFileSync } from 'node:fs'
 import { Redis } from 'ioredis'
 import pg from 'pg'
@@ -18,7 +18,7 @@ const CONNECTIONS = `SELECT FROM pg_stat_activity
 
 const section = openSection('schedules', ['postgres', 'redis'])
 const count = section.quick ? 1000 : 10_000
-const schema = readFileSync(new URL('../../examples/schedules/schema.sql', import.meta.url), 'utf8')
+const schema = readFileSync(new URL('../../examples/customer-schedules/schema.sql', import.meta.url), 'utf8')
 
 async function measure(name) {
   const servers = {}

@@ -5,7 +5,7 @@ services:
     # Your own image has the application in it.
     volumes: ['../..:/app:ro']
     working_dir: /app
-    command: node examples/services/main.js
+    command: node examples/start-stop/main.js
     environment:
       DATABASE_URL: postgres://postgres:example@database/postgres
     deploy: { replicas: 3 }

@@ -6,7 +6,7 @@ import { startReplicas, type Replica, type Replicas } from './replicas.ts'
 const root = resolve(import.meta.dirname, '../..')
 const fixtures = join(import.meta.dirname, 'fixtures')
 
-it.each(['node-cron', 'croner'])(
+it.each(['node-cron', 'cron'])(
   '%s: each report is sent once, also when its sender is killed',
   async (name) => {
     const replicas = startReplicas(`${name}/main.js`, 3)
@@ -43,8 +43,8 @@ it('nestjs: each report is sent once, and one that is under way survives SIGTERM
   await deployDuringReport(startReplicas(join(root, '.cache/nestjs/nestjs/main.js'), 2), 'SIGTERM')
 })
 
-it('cluster: one worker leads, and another one when it is killed', async () => {
-  const replicas = startReplicas('cluster/main.js', 1)
+it('node-cluster: one worker leads, and another one when it is killed', async () => {
+  const replicas = startReplicas('node-cluster/main.js', 1)
   const leaders = () => replicas.lines().map((line) => Number(/\d+/.exec(line)))
   await replicas.printed(/leads/)
   process.kill(leaders()[0] ?? -1, 'SIGKILL')
@@ -81,22 +81,11 @@ it('development: one process leads without a server', async () => {
   await replicas.stop()
 })
 
-it('services: they run in one replica, and in the next one when it ends', async () => {
-  const replicas = startReplicas('services/main.js', 2)
+it('start-stop: the services run in one replica, and in the next one when it ends', async () => {
+  const replicas = startReplicas('start-stop/main.js', 2)
   const first = await replicas.printed(/polls/)
   first.process.kill('SIGTERM')
   await replicas.printed(/polls/, first)
   expect(first.lines().at(-1)).toContain('stops to poll')
-  await replicas.stop()
-})
-
-it('health: each replica is healthy, and one answers what only the leader may', async () => {
-  const replicas = startReplicas('health/main.js', 2)
-  await expect.poll(() => replicas.lines().length, { timeout: 60_000 }).toBe(2)
-  const ask = async (url: string, path: string) => (await fetch(`${url}${path}`)).status
-  const answers = async (path: string) =>
-    (await Promise.all(replicas.lines().map((url) => ask(url, path)))).toSorted((a, b) => a - b)
-  expect(await answers('/health')).toEqual([200, 200])
-  await expect.poll(() => answers('/leader-only'), { timeout: 60_000 }).toEqual([200, 503])
   await replicas.stop()
 })

@@ -1,4 +1,4 @@
-/** The files in examples/replicas/ against the options of the product and the rules in docs/backends/discovery.md. */
+/** The files in examples/embedded-cluster/ against the options of the product and the rules in docs/backends/discovery.md. */
 import { chmodSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, join, resolve } from 'node:path'
@@ -8,7 +8,7 @@ import { describeUrl } from '../../src/url/kinds.ts'
 import { commands } from '../../src/cli/commands/index.ts'
 
 const root = resolve(import.meta.dirname, '../..')
-const read = (name: string): string => readFileSync(join(root, 'examples/replicas', name), 'utf8')
+const read = (name: string): string => readFileSync(join(root, 'examples/embedded-cluster', name), 'utf8')
 
 it.each(['deployment.yaml', 'statefulset.yaml', 'compose.yaml', 'billing.service'])(
   '%s has a backend and flags that exist',
@@ -80,7 +80,7 @@ it('autoscaling.js names the instances of the group', async () => {
   vi.stubEnv('SECRET_FILE', secret)
   vi.stubEnv('PATH', `${folder}${delimiter}${process.env['PATH']}`)
   // Creating the backend checks its options.
-  const { discover } = (await import('../../examples/replicas/autoscaling.js')) as {
+  const { discover } = (await import('../../examples/embedded-cluster/autoscaling.js')) as {
     discover(): Promise<readonly string[]>
   }
   expect(await discover()).toEqual(['10.0.0.7:7401', '10.0.0.8:7401'])

@@ -40,7 +40,7 @@ it('pg-boss: each report is put into the queue once', async () => {
 it('backend.js: no table is created in the schema public', async () => {
   const server = await PostgresServer.start()
   try {
-    const replicas = startReplicas('services/main.js', 1, { DATABASE_URL: server.url })
+    const replicas = startReplicas('start-stop/main.js', 1, { DATABASE_URL: server.url })
     expect((await replicas.printed(/starts to poll/)).output).not.toContain('DATABASE_URL is not set')
     await replicas.stop()
     const { rows } = await server.run(

@@ -1,4 +1,4 @@
-/** Runs examples/schedules/. Where a test needs slow or failing customers, only their `download()` differs. */
+/** Runs examples/customer-schedules/. Where a test needs slow or failing customers, only their `download()` differs. */
 import { execFile } from 'node:child_process'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
@@ -9,7 +9,7 @@ import { PostgresServer } from '../postgres.ts'
 import { FaultProxy } from '../proxy.ts'
 
 const root = resolve(import.meta.dirname, '../../..')
-const example = join(root, 'examples/schedules')
+const example = join(root, 'examples/customer-schedules')
 const { saveSchedule } = (await import(join(example, 'save-schedule.js'))) as {
   saveSchedule: (pool: Pool, customer: { id: string; cron: string; timezone: string }) => Promise<Date | null>
 }

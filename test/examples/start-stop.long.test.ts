@@ -14,7 +14,7 @@ async function startWith(list: string, { start = 'null', stop = 'null' }): Promi
     async stop() { await ${stop}; console.log('the consumer has stopped') },
   }
   const services = ${list}`
-  const program = readFileSync(join(root, 'examples/services/main.js'), 'utf8')
+  const program = readFileSync(join(root, 'examples/start-stop/main.js'), 'utf8')
     .replace('const services = [new Poller()]', services)
     .replace('../backend.js', '../../examples/backend.js')
   // Within the repository, `mandate` resolves to this build.

@@ -7,8 +7,8 @@ function tenantsOf(replica: Replica): number {
   return count('syncs') - count('stops')
 }
 
-it('tenants: three replicas share six tenants, and two take over from a killed one', async () => {
-  const replicas = startReplicas('tenants/main.js', 3)
+it('spread: three replicas share six tenants, and two take over from a killed one', async () => {
+  const replicas = startReplicas('spread/main.js', 3)
   const [killed, ...others] = replicas.all
   await expect.poll(() => replicas.all.map(tenantsOf), { timeout: 60_000 }).toEqual([2, 2, 2])
   killed?.process.kill('SIGKILL')
