@@ -100,8 +100,8 @@ describe('the pages', () => {
   })
 })
 
-describe('docs/reference/api.md', () => {
-  const page = read('docs/reference/api.md')
+describe('docs/backends/timing.md', () => {
+  const page = read('docs/backends/timing.md')
   const presets = Object.entries(timingPresets)
 
   it.each(presets)('gives the numbers of the preset %s', (name, timing) => {
