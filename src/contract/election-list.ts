@@ -6,6 +6,11 @@ export interface ListOptions {
   readonly election?: string | undefined
   /** Lists only the elections whose names begin with this, and leaves out their standbys and the memos. */
   readonly prefix?: string | undefined
+  /**
+   * Truncates the list after about this many rows of the store, and leaves out the memos.
+   * @internal
+   */
+  readonly rowsMax?: number | undefined
   readonly signal?: AbortSignal | undefined
 }
 

@@ -186,7 +186,7 @@ test("the dashboard of an application can force the handover of a job's stuck wo
   const candidate = { metadata: encodeStuckWork({ since: Date.now(), canForce: true }) }
   await held[0]?.close()
   const leadership = await createElection({ name, backend, candidate, logger: false }).campaign()
-  expect((await post(await button(`Force handover: ${name}`))).status).toBe(200)
+  expect((await post(await button('Force handover: export'))).status).toBe(200)
   await expect.poll(() => leadership.isValid()).toBe(false)
 })
 

@@ -1,6 +1,5 @@
 /** Judges whether an election has the leader that it needs, and says what to do if not. */
 import type { ElectionReport } from '../contract/cluster-report.ts'
-import { spreadOfElection } from '../contract/spread-names.ts'
 import type { RunMark } from '../election/reports/run-mark.ts'
 import { forceCommand } from '../election/reports/stuck-report.ts'
 import { printable } from '../input/control-characters.ts'
@@ -9,15 +8,9 @@ import { formatName } from '../input/election-name.ts'
 import { FINE, type Health } from '../observability/health-state.ts'
 import type { CrashLoop } from './crash-loop.ts'
 import type { ElectionFailure } from './election-failures.ts'
-import {
-  forgetting,
-  hasJustStopped,
-  memberStoredAs,
-  subjectOf,
-  whyNotRun,
-  type ListedMember,
-} from './members.ts'
+import { forgetting, hasJustStopped, whyNotRun, type ListedMember } from './members.ts'
 import { counted, DOCTOR, type Problem, type Remedy } from './problems.ts'
+import { subjectBehind, titleOf, type KnownWork, type Subject } from './subjects.ts'
 
 export interface JudgedElection extends ElectionReport {
   /** Present if an application lists the election as one of its loops. */
@@ -68,17 +61,17 @@ export function stopTimeOf({ state, mark }: Pick<JudgedElection, 'state' | 'mark
 /** `canList` says whether `mandate status` works without a name. */
 export function electionProblem(election: JudgedElection, canList: boolean): Problem {
   const { name, loop, health } = election
-  return { ...about(name, loop, 'has no leader', health.reason ?? ''), ...remedyFor(election, canList) }
+  const subject = loop ?? { kind: 'election', name: formatName(name) }
+  return { ...about(subject, 'has no leader', health.reason ?? ''), ...remedyFor(election, canList) }
 }
 
-/** A loop goes by the name that the user has given it. `headline` and `predicate` continue a sentence. */
-function about(election: string, loop: ListedMember | undefined, headline: string, predicate: string) {
-  const name = formatName(election)
+/** `headline` and `predicate` continue a sentence. */
+function about(subject: Subject, headline: string, predicate: string) {
   return {
-    kind: loop === undefined ? 'election' : 'loop',
-    headline: `${loop?.name ?? name} ${headline}`,
-    description: `${loop === undefined ? `Election '${name}'` : subjectOf(loop)} ${predicate}`,
-  } as const
+    kind: subject.kind,
+    headline: `${subject.name} ${headline}`,
+    description: `${titleOf(subject)} ${predicate}`,
+  }
 }
 
 function remedyFor({ health, loop }: JudgedElection, canList: boolean): Remedy {
@@ -93,13 +86,9 @@ function remedyFor({ health, loop }: JudgedElection, canList: boolean): Remedy {
     : { advice, command: null }
 }
 
-export function failureProblem(
-  failure: ElectionFailure,
-  members: readonly ListedMember[],
-  nowMs: number,
-): Problem {
+export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs: number): Problem {
   const { election, replica, since } = failure
-  const loop = memberStoredAs(members, 'loop', election)
+  const subject = subjectBehind(election, known)
   const duration = roughDuration(Math.max(0, nowMs - since))
   const problem = (
     headline: string,
@@ -107,7 +96,7 @@ export function failureProblem(
     advice: string,
     command: string | null = null,
   ): Problem => ({
-    ...about(election, loop, headline, predicate),
+    ...about(subject, headline, predicate),
     advice,
     command,
   })
@@ -125,23 +114,24 @@ export function failureProblem(
         'Repair what the health check tests. A candidate takes over as soon as its check passes.',
       )
     case 'stuck': {
-      const work = failure.key === undefined ? 'work' : `the work of key '${failure.key}'`
+      const holding =
+        failure.key === undefined
+          ? 'is held by work'
+          : `has a slot that is held by the work of key '${failure.key}'`
       const remedy = failure.canForce
         ? `hand over while it still runs, and then restart ${replica} to end it:`
         : `restart ${replica}.`
       const described = problem(
         'has work that does not stop',
-        `is held by ${work} on ${replica}, which was told to stop ${duration} ago`,
+        `${holding} on ${replica}, which was told to stop ${duration} ago`,
         `No successor starts until it has ended. If it is stuck, ${remedy}`,
         failure.canForce ? printable(forceCommand(election, failure.token)) : null,
       )
       const stuck = failure.canForce
         ? { ...described, stuck: { election, token: failure.token, replica } }
         : described
-      const spread = spreadOfElection(election)
-      if (spread === undefined || failure.key === undefined) return stuck
-      const name = memberStoredAs(members, 'spread', spread)?.name ?? spread
-      return { ...stuck, headline: `${failure.key} of ${name} does not stop` }
+      if (failure.key === undefined) return stuck
+      return { ...stuck, headline: `${failure.key} of ${subject.name} does not stop` }
     }
   }
 }

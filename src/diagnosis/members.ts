@@ -31,11 +31,6 @@ export function whyNotRun(stoppedAt: number | undefined, nowMs: number): string 
   return `was stopped ${roughDuration(Math.max(0, nowMs - stoppedAt))} ago, and the application has not started it since`
 }
 
-/** Begins a sentence, as in `Loop 'relay' of 'shop'`. */
-export function subjectOf({ kind, name, application }: ListedMember): string {
-  return `${kind === 'loop' ? 'Loop' : 'Spread'} '${name}' of '${application}'`
-}
-
 export function forgetting({ kind, name, application }: ListedMember) {
   return {
     advice: `If the ${kind} is retired, forget it:`,

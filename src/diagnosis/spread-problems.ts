@@ -1,15 +1,16 @@
 /** What to do about a spread that `spread-reports.ts` has found wrong. */
 import { printable } from '../input/control-characters.ts'
 import { mandateCommand, quoted } from '../input/shell-command.ts'
-import { forgetting, subjectOf } from './members.ts'
+import { forgetting } from './members.ts'
 import { counted, type Problem } from './problems.ts'
 import type { SpreadReport } from './spread-reports.ts'
+import { titleOf } from './subjects.ts'
 
 export function spreadProblem({ name, member, health, failingKeys, replicas }: SpreadReport): Problem {
   const problem = (headline: string, advice: string): Problem => ({
     kind: 'spread',
     headline: `${member?.name ?? name} ${headline}`,
-    description: `${member === undefined ? `Spread '${name}'` : subjectOf(member)} ${health.reason}`,
+    description: `${member === undefined ? `Spread '${name}'` : titleOf(member)} ${health.reason}`,
     advice: `${advice} To check again:`,
     command: `mandate status ${quoted(printable(member?.application ?? name))} --check`,
   })

@@ -270,7 +270,12 @@ describe('an operator', () => {
     expect([whole.locks.length, named.locks.length]).toEqual([8, 7])
     for (const findings of [whole, named]) {
       expect(findings).toMatchObject({ elections: [], problems: [] })
-      expect(findings.locks[0]).toMatchObject({ name: '<import>', holder: 'a', election: lock.electionName })
+      expect(findings.locks[0]).toMatchObject({
+        name: 'shop',
+        lock: '<import>',
+        holder: 'a',
+        election: lock.electionName,
+      })
     }
     expect(lockTexts(named.locks)[0]).toMatch(/^LOCK .*\n<import> +a .*(\n.*){4}\n7 locks held/)
 

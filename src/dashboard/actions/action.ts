@@ -1,4 +1,5 @@
 /** What a button asks for, and how that is written in the query of its request. */
+import { describeSubject, type Subject } from '../../diagnosis/subjects.ts'
 import type { SeenRequest } from '../../jobs/operations/seen-request.ts'
 
 export type JobAction = { readonly name: string; readonly job: string } & SeenRequest
@@ -56,25 +57,28 @@ export function actionIn(query: URLSearchParams): Action | undefined {
 const ELECTION_VERBS = { 'hand-over': 'hand over', force: 'force a handover of', stop: 'stop the command of' }
 
 /** For the log, as in `retry job 'report' of 'shop'`. */
-export function describeAction(action: Action): string {
+export function describeAction(action: Action, subject: Subject): string {
   if ('token' in action) {
+    const isTakenAway = subject.kind === 'lock' && action.type === 'hand-over'
+    const verb = isTakenAway ? 'take away' : ELECTION_VERBS[action.type]
+    const election = subject.kind === 'election' ? '' : `election '${action.name}', `
     const to = action.to === null ? '' : ` to '${action.to}'`
-    return `${ELECTION_VERBS[action.type]} election '${action.name}' (token ${action.token})${to}`
+    return `${verb} ${describeSubject(subject)} (${election}token ${action.token})${to}`
   }
   const verb = action.type === 'withdraw' ? 'withdraw the request for' : action.type
-  const job = `${verb} job '${action.job}' of '${action.name}'`
+  const job = `${verb} ${describeSubject(subject)}`
   if (!('run' in action)) return job
   const tick = new Date(action.run.tick ?? 0).toJSON()
   return `${job} (tick ${tick}, attempt ${action.run.attempt})`
 }
 
-export function subjectOf(action: Action): string {
-  return `'${'job' in action ? action.job : action.name}'`
-}
-
 /** What the operator reads afterwards. It says only what was requested, because the tables show what has become of it. */
-export function describeResult(action: Action): string {
-  const subject = subjectOf(action)
+export function describeResult(action: Action, { kind, name }: Subject): string {
+  const subject = `'${name}'`
+  const handover =
+    kind === 'lock'
+      ? `The holder of ${subject} was asked to release it`
+      : `The leader of ${subject} was asked to resign`
   const results: Readonly<Record<Action['type'], string>> = {
     retry: `The retry of ${subject} was requested.`,
     dismiss: `The failure of ${subject} was dismissed.`,
@@ -83,8 +87,8 @@ export function describeResult(action: Action): string {
     cancel: `The run of ${subject} was asked to stop.`,
     trigger: `A new run of ${subject} was requested.`,
     withdraw: `The request to run ${subject} was withdrawn.`,
-    'hand-over': `The leader of ${subject} was asked to resign.`,
-    force: `The leader of ${subject} was asked to resign without waiting for its work.`,
+    'hand-over': `${handover}.`,
+    force: `${handover} without waiting for its work.`,
     stop: `The run of ${subject} was asked to stop.`,
   }
   return results[action.type]

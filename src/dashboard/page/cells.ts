@@ -5,6 +5,8 @@ import { recent } from '../../jobs/cron/recent.ts'
 import { markup } from './markup.ts'
 import type { Markup } from './markup.ts'
 
+const IDS_MAX = 10
+
 /** What a badge says. */
 export interface State {
   readonly tone: 'good' | 'bad' | 'busy' | 'quiet'
@@ -24,6 +26,12 @@ export function lines(text: string): Markup {
 /** A name. A long one wraps and is never cut, because the names of pods differ only at their ends. */
 export function label(text: string): Markup {
   return text === '' ? markup`` : markup`<span class="label">${user(text)}</span>`
+}
+
+/** The first few of these replicas, and the number of the others. */
+export function someOf(ids: readonly string[]): Markup {
+  const more = ids.length - IDS_MAX
+  return user(ids.slice(0, IDS_MAX).join(', ') + (more > 0 ? ` and ${more} more` : ''))
 }
 
 export function badge({ tone, text }: State): Markup {

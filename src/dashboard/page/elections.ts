@@ -6,13 +6,12 @@ import { isWrong } from '../../observability/health-state.ts'
 import type { ObservedLeadership } from '../leader-history.ts'
 import type { Overview } from '../overview.ts'
 import { electionButton } from './buttons.ts'
-import { badge, label, relative, user, wholeDuration, type State } from './cells.ts'
+import { badge, label, relative, someOf, user, wholeDuration, type State } from './cells.ts'
 import { markup, type Markup } from './markup.ts'
 import { table, type Cell } from './table.ts'
 import type { View } from './view.ts'
 
 const ORDER: readonly State['tone'][] = ['bad', 'good', 'quiet']
-const STANDBYS_MAX = 10
 const HOUR_MS = 3_600_000
 const UNCONFIRMED = { leader: null, lastReason: 'no quorum confirms a leader' }
 
@@ -65,7 +64,7 @@ function electionTable(
       Token: ({ leader }) => (leader === null ? '' : markOf(leader)),
       Elected: (election) => (election.leader === null ? '' : sinceOf(election)),
       Mode: ({ exclusivity }) => exclusivity,
-      Standbys: ({ waiting }) => user(standbyText(waiting)),
+      Standbys: ({ waiting }) => someOf(waiting.map(({ id }) => id)),
       Details: (election) => {
         const stoppedAt = stopTimeOf(election)
         return stoppedAt === undefined
@@ -82,16 +81,6 @@ function stateOf({ state, loop, health }: JudgedElection): State {
   return state === 'led'
     ? { tone: 'good', text: 'led' }
     : { tone: 'quiet', text: loop === undefined ? 'idle' : 'stopped' }
-}
-
-function standbyText(waiting: JudgedElection['waiting']): string {
-  const more = waiting.length - STANDBYS_MAX
-  return (
-    waiting
-      .slice(0, STANDBYS_MAX)
-      .map(({ id }) => id)
-      .join(', ') + (more > 0 ? ` and ${more} more` : '')
-  )
 }
 
 function detailsOf({ leader, lastReason }: JudgedElection): string {

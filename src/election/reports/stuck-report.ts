@@ -9,6 +9,7 @@ import { mandateCommand, withFlags } from '../../input/shell-command.ts'
 const SINCE = 'mandate.stuckSince'
 const REMEDY = 'mandate.stuckRemedy'
 const KEY = 'mandate.stuckKey'
+const ASKED = 'mandate.stoppingSince'
 const KEY_LENGTH_MAX = 100
 
 export interface StuckWork {
@@ -41,6 +42,12 @@ export function stuckWorkOf({
   [KEY]: key,
 }: Metadata): StuckWork | undefined {
   return /^\d{1,15}$/.test(since) ? { since: Number(since), canForce: remedy === 'force', key } : undefined
+}
+
+/** When the work was told to stop, in ms since 1970. A lock's holder says so at once, and other leaders when it is stuck. */
+export function askedToStopAt(metadata: Metadata): number | undefined {
+  const since = metadata[ASKED] ?? ''
+  return /^\d{1,15}$/.test(since) ? Number(since) : stuckWorkOf(metadata)?.since
 }
 
 /** It names the stuck leadership, because a colleague who runs it after the repair must not depose the successor. */
