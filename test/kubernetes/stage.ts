@@ -9,6 +9,7 @@ import type { ClusterAccess } from '../../src/backends/kubernetes/access/access.
 import { KubernetesDriver } from '../../src/backends/kubernetes/driver.ts'
 import { resolveDurations, type DurationOptions } from '../../src/backends/kubernetes/duration-options.ts'
 import { ServerStart } from '../../src/backends/kubernetes/server-start.ts'
+import { Sightings } from '../../src/runtime/record-store/sightings.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import { manualClock } from '../../src/testing/manual-clock.ts'
 import { FakeApiServer } from './fake-api-server.ts'
@@ -79,6 +80,7 @@ function processOn(api: FakeApiServer, options: DurationOptions, clock: MortalCl
   const access = (): Promise<ClusterAccess> => Promise.resolve(api.access)
   const names = {
     start: new ServerStart(clock),
+    sightings: new Sightings(),
     namespace: undefined,
     lease: undefined,
     lock: 'lease',

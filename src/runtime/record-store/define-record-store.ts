@@ -6,6 +6,7 @@ import type { OptionRules } from '../../contract/option-problems.ts'
 import { defineStore } from '../define-store.ts'
 import { guardingOneRecord } from './one-record.ts'
 import { RecordSessions } from './record-sessions.ts'
+import { Sightings } from './sightings.ts'
 import { StoredRecords } from './stored-records.ts'
 import type { RecordStore } from './stored-records.ts'
 import { COMMON_RULES, type CommonOptions } from '../../contract/common-options.ts'
@@ -62,9 +63,10 @@ export function defineRecordStore<Version extends string | number>(
   const { pollMs = store.watch === undefined ? leaseMs / 3 : leaseMs } = options
   // A poll may come a fifth later than planned, and is followed by a write.
   const reactionMs = store.watch === undefined ? 1.2 * pollMs + BID_MS : BID_MS
+  const sightings = new Sightings<string>()
   return defineStore(
     (env) => {
-      const sessions = new RecordSessions(new StoredRecords(store, env), env, { timing, pollMs })
+      const sessions = new RecordSessions(new StoredRecords(store, env), env, { timing, pollMs }, sightings)
       return {
         capabilities: { ...recordStoreCapabilities, reactionMs },
         scope: () => Promise.resolve(store.scope),

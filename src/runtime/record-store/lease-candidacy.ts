@@ -17,6 +17,7 @@ import type {
   TimerName,
 } from '../../lease/machine-types.ts'
 import { newCandidacy, stepLease } from '../../lease/machine.ts'
+import type { Observation } from '../../lease/observation.ts'
 import { isOwn, type VersionValue } from '../../lease/record.ts'
 import { signOfLife } from '../../lease/sign-of-life.ts'
 import { isUnlisted } from '../../contract/failure-names.ts'
@@ -28,12 +29,14 @@ import type { LeaseRecord, LeaseSeen, LeaseWrite } from './lease-store.ts'
 import { isForbidden } from '../session/failures.ts'
 import type { Claim } from '../session/store-driver.ts'
 import type { RecordWatches, WatchShare } from './lease-watch.ts'
+import type { Sightings } from './sightings.ts'
 import type { StoreRequests } from './store-requests.ts'
 
-export interface LeaseCandidacyHost<V> {
+export interface LeaseCandidacyHost<V extends VersionValue> {
   readonly requests: StoreRequests<V>
   readonly env: BackendEnv
   readonly watches: RecordWatches<V>
+  readonly sightings: Sightings<V>
   readonly settings: LeaseSettings
   /**
    * The requests that are known to be permitted, as `read ELECTION` or `write ELECTION`. They are retried after a
@@ -128,6 +131,13 @@ export class LeaseCandidacy<V extends VersionValue> {
     this.#update?.settle(false)
   }
 
+  /** Returns the reading with the time at which this process first saw it, which may be before this candidacy. */
+  #saw(seen: LeaseSeen<V>): Observation<V> {
+    const { sightings, settings, env } = this.#host
+    this.#checkForRival(seen)
+    return sightings.note(settings.election, seen, env.clock.monotonicMs())
+  }
+
   #checkForRival(seen: LeaseSeen<V>): void {
     const alive = this.#lastSeen && signOfLife(this.#lastSeen, seen)
     this.#lastSeen = seen
@@ -140,8 +150,11 @@ export class LeaseCandidacy<V extends VersionValue> {
   }
 
   #step(input: LeaseInput<V>): void {
-    if (input.type === 'hint' && input.seen !== undefined) this.#checkForRival(input.seen)
-    if (input.type === 'read-done' && input.outcome.is === 'read') this.#checkForRival(input.outcome)
+    if (input.type === 'hint' && input.seen !== undefined) this.#saw(input.seen)
+    if (input.type === 'read-done' && input.outcome.is === 'read') {
+      const earliest = this.#saw(input.outcome)
+      if (this.#state.observation === null) this.#state = { ...this.#state, observation: earliest }
+    }
     const { clock } = this.#host.env
     const now = { monotonicMs: clock.monotonicMs(), elapsedMs: clock.elapsedMs.bind(clock) }
     const { state, effects } = stepLease({ ...this.#state, latency: this.#host.requests.latency }, input, now)
