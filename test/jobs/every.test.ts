@@ -140,7 +140,7 @@ test('every() refuses a bad interval, a time zone, and a name that is scheduled'
   const refusalOf = (option: string) =>
     expect.objectContaining({ code: 'INVALID_OPTIONS', details: expect.objectContaining({ option }) })
   for (const interval of [999, 0, -1000, NaN, Infinity, '5000', undefined])
-    expect(() => jobs.every('other', interval as number, () => 1)).toThrow(refusalOf('intervalMs'))
+    expect(() => jobs.every('other', interval as number, () => 1)).toThrow(refusalOf('interval'))
   const zone = { timezone: 'UTC' } as JobOptions
   expect(() => jobs.every('other', HOUR_MS, () => 1, zone)).toThrow(refusalOf('timezone'))
   expect(() => jobs.every('sync', HOUR_MS, () => 1)).toThrow(refusalOf('job'))

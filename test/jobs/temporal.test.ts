@@ -28,7 +28,7 @@ const replicaOf = (world = testWorld()) => world.start('a', { timezone: 'Europe/
 test('every() takes a text', async () => {
   expect(await gapsOf('45m')).toEqual([45 * MINUTE_MS])
   for (const interval of ['45', '500ms', '0 3 * * *', '', {} as never, null as never])
-    expect(() => replicaOf().jobs.every('sync', interval, () => {})).toThrow(refusalOf('intervalMs'))
+    expect(() => replicaOf().jobs.every('sync', interval, () => {})).toThrow(refusalOf('interval'))
 })
 
 test('zonedTick says clearly that Temporal is missing, and harms no work that does not read it', async () => {
@@ -58,7 +58,7 @@ describe.runIf('Temporal' in globalThis)('with Temporal', () => {
     expect(await gapsOf(Temporal.Duration.from({ minutes: 45 }))).toEqual([45 * MINUTE_MS])
     for (const interval of [{ months: 1 }, { weeks: 1 }, { minutes: -5 }])
       expect(() => replicaOf().jobs.every('sync', Temporal.Duration.from(interval), () => {})).toThrow(
-        refusalOf('intervalMs'),
+        refusalOf('interval'),
       )
   })
 

@@ -1,5 +1,5 @@
 /** Which run an operator can retry. */
-import { hasSchedule, type StoredJob } from '../format/record.ts'
+import { hasSchedule, isUnknownOutcome, type StoredJob } from '../format/record.ts'
 
 type Runs = Pick<StoredJob, 'outcome' | 'nextTick' | 'scheduleEnded'>
 
@@ -10,5 +10,6 @@ export function whyNoRetry(record: Runs): string | undefined {
   if (outcome === 'running') return 'it is running'
   if (outcome === 'missed') return 'its latest tick was missed, and has never begun'
   if (outcome === 'succeeded' || outcome === 'ended') return `its latest run has ${outcome}`
+  if (isUnknownOutcome(outcome)) return `its latest run has the outcome '${outcome}' of a later release`
   return hasSchedule(record) ? undefined : 'it is a job of run(), so no replica has its work at hand'
 }

@@ -49,3 +49,11 @@ test.each([
     expect(skipOf(run, STARTS[start], 200)?.code ?? 'a run').toBe(expected)
   },
 )
+
+test.each(Object.entries(STARTS))(
+  '%s neither repeats nor passes a run with an unknown outcome',
+  (_, start) => {
+    const run = { tick: 50, replica: 'a', outcome: 'throttled' as never, endedAt: 110, error: null }
+    expect(skipOf(run, start, 200)).toMatchObject({ code: 1, why: expect.stringContaining("'throttled'") })
+  },
+)

@@ -2,7 +2,7 @@
  * Decides from the record of `--once-per` whether a start runs the command, and otherwise how it exits. The window counts
  * from the previous start, so it has no boundary that hosts with different clocks could fall on either side of.
  */
-import type { StoredJob } from '../../../jobs/format/record.ts'
+import { isUnknownOutcome, type StoredJob } from '../../../jobs/format/record.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import type { Ending } from './run-log.ts'
 
@@ -47,6 +47,8 @@ export function skipOf(run: Run, start: Start, nowMs: number): Ending | undefine
       exitCode.notElected,
       `${started}, and an earlier start on this host is already waiting to retry it`,
     )
+  if (isUnknownOutcome(run.outcome))
+    return exit(exitCode.negative, `${started}; that run has the outcome '${run.outcome}' of a later release`)
   const verdict = start.retryFailed ? retryVerdict(run, start) : plainVerdict(run, start)
   if (verdict === 'repeat') return undefined
   const why = `${started}; ${outcomeOf(run)}`
