@@ -80,7 +80,7 @@ function processOn(api: FakeApiServer, options: DurationOptions, clock: MortalCl
   const access = (): Promise<ClusterAccess> => Promise.resolve(api.access)
   const names = {
     start: new ServerStart(clock),
-    sightings: new Sightings(),
+    sightings: new Sightings<string | null>(),
     namespace: undefined,
     lease: undefined,
     lock: 'lease',
