@@ -8,6 +8,8 @@ const CONTENDERS = {
   '`redis-semaphore` with default settings': ['Redis', 'redis-semaphore'],
 }
 
+const CLIENT_GO = ['Kubernetes', 'client-go']
+
 /** The block and the column that each row quotes. */
 const EVENTS = {
   'shuts down': ['handover', 'SIGTERM'],
@@ -35,14 +37,16 @@ function brief(row, column) {
   return gap === 'lease' ? `up to ${row.lease}` : gap.replace(/^(.+) lease$/, 'up to $1')
 }
 
-/** client-go's wait is spread over its polling period, so the summary states that period instead of a few trials. */
+/** client-go's median varies by seconds between runs, so the summary also names the polling period that bounds it. */
 function besideClientGo(page) {
   const ours = rowIn(page, 'handover', ['Kubernetes', 'Mandate'])
   if (ours === undefined) return []
+  const theirs = rowIn(page, 'handover', CLIENT_GO)
+  const measured = theirs === undefined ? '' : `, so the same shutdown costs ${brief(theirs, 'SIGTERM')}`
   return [
     wrap(
       `On Kubernetes, Mandate's standbys watch the Lease, so a shutdown costs ${brief(ours, 'SIGTERM')}. Those of ` +
-        'client-go poll it, and wait up to 4.4 s. After a crash, both wait for the lease.',
+        `client-go poll it every 2 to 4.4 s${measured}. After a crash, both wait for the lease.`,
     ),
   ]
 }
@@ -63,10 +67,13 @@ export function summaryOf(page) {
 export function headlineOf(page) {
   const after = (column, ...contender) => brief(rowIn(page, 'handover', contender), column)
   const advisory = CONTENDERS['Advisory lock with timeout']
+  const clientGo = rowIn(page, 'handover', CLIENT_GO)
+  const besideGo =
+    clientGo === undefined ? '' : `, where ${clientGo.candidates} needs ${brief(clientGo, 'SIGTERM')}`
   return wrap(
-    `When a leader shuts down, its successor works after ${after('SIGTERM', 'PostgreSQL', 'Mandate')} on PostgreSQL, ` +
-      `where a plain advisory lock needs ${after('SIGTERM', ...advisory)}. On Kubernetes it takes ` +
-      `${after('SIGTERM', 'Kubernetes', 'Mandate')}, where client-go needs up to 4.4 s. After a crash, Mandate waits ` +
+    `When a leader shuts down, its successor works after a median of ${after('SIGTERM', 'PostgreSQL', 'Mandate')} on ` +
+      `PostgreSQL, where a plain advisory lock needs ${after('SIGTERM', ...advisory)}. On Kubernetes the median is ` +
+      `${after('SIGTERM', 'Kubernetes', 'Mandate')}${besideGo}. After a crash, Mandate waits ` +
       `${after('kill -9', 'PostgreSQL', 'Mandate')} for its lease on PostgreSQL, whereas the advisory lock moves on after ` +
       `${after('kill -9', ...advisory)}.`,
   )

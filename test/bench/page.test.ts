@@ -107,6 +107,13 @@ describe('a published benchmark', () => {
       expect(summary(ours)).toContain('a shutdown costs 21 ms')
       expect(summary({ ...ours, store: 'etcd' })).not.toContain('Kubernetes')
     })
+
+    it('compares that median with the median of client-go, if that was measured', () => {
+      const clientGo = onKubernetes('client-go 0.20', '**1.3 s** (3.1 s, 11)')
+      const headline = (...rows: object[]) => headlineOf(block('handover', table(rows))).replaceAll('\n', ' ')
+      expect(headline(ours, clientGo)).toContain('the median is 21 ms, where client-go 0.20 needs 1.3 s.')
+      expect(headline(ours)).not.toContain('client-go')
+    })
   })
 
   it('leaves out the row of a failed measurement', () => {
