@@ -17,6 +17,7 @@ export default {
     'test/servers/fixtures/stopping-programs.mjs',
     'scripts/matrix/{other-runtime.mjs,job.ts}',
     'scripts/site/config.ts',
+    'scripts/workflows.ts',
     'scripts/newest.mjs',
     'scripts/newest/checks.mjs',
   ],

@@ -1,4 +1,4 @@
-# Publishes the package when a tag such as v0.13.0 is pushed.
+# Publishes the package when a tag such as v1.0.0 or v1.0.0-rc.1 is pushed.
 # npm must know this workflow as a trusted publisher of the package (https://docs.npmjs.com/trusted-publishers), so there
 # is no token to keep.
 name: release
@@ -38,11 +38,13 @@ jobs:
       - uses: actions/setup-node@v7
         with:
           node-version: '26'
-          registry-url: https://registry.npmjs.org
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: .ci/run matrix
       - name: npm compares the package's repository with the publisher's
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
       - name: Publish, unless this version was published by hand
-        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --access public
+        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --access public --tag "$NPM_TAG"
+        env:
+          # npm refuses a prerelease without a tag, and `npm install mandate` must not get a candidate.
+          NPM_TAG: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}

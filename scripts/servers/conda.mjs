@@ -97,6 +97,12 @@ const redis = (name, wanted, program) =>
 
 export const condaServers = [
   condaServer({ name: 'mongodb', wanted: 'mongodb=8.3', programs: { mongod: 'bin/mongod' } }),
+  condaServer({
+    name: 'actionlint',
+    wanted: 'actionlint=1',
+    programs: { actionlint: 'bin/actionlint' },
+    onRequest,
+  }),
   mysql('8.4', { onRequest }),
   mysql('8.0', { onRequest }),
   mysql('9', { onRequest }),
