@@ -1,8 +1,8 @@
-/** Releases before 0.13.0 know nothing of locks, and take their rows for ordinary elections and standbys. */
+/** The locks of the checkout beside replicas of an earlier release. */
 import { beforeAll, it } from 'vitest'
 import { isLockElection } from '../../src/contract/lock-names.ts'
 import { Deployment, SLOWLY } from './deployment.ts'
-import { built, checkout, previousVersion, type Build } from './releases.ts'
+import { built, checkout, previousVersion, promisedVersions, type Build } from './releases.ts'
 import { storesOf, TEST_OPTIONS, type Store } from './stores.ts'
 
 const LOCKS = 500
@@ -22,6 +22,34 @@ const notRisen = (before: readonly bigint[], after: readonly bigint[]): number[]
 
 let release: Build
 beforeAll(async () => void (release = await built(previousVersion)))
+
+const mixes = promisedVersions.flatMap((version) =>
+  storesOf(version)
+    .filter((store) => store !== 'paxos' && store !== 'bully')
+    .map((store) => ({ version, store })),
+)
+
+it.for(mixes)(
+  'a lock passes from $version to the checkout and back on $store, with one holder at a time',
+  TEST_OPTIONS,
+  async ({ version, store }, { expect, onTestFinished }) => {
+    const [old, deployment] = [await built(version), await Deployment.on(store, LEASE_MS)]
+    onTestFinished(() => deployment.close())
+    // A cluster needs its quorum while a holder is replaced.
+    if (store === 'raft') deployment.start(old, 'c')
+    let holder = deployment.start(old, 'a')
+    let waiter = deployment.start(checkout, 'b')
+    let held = await holder.call('holdLock', 'import')
+    for (const build of [old, checkout]) {
+      expect(await waiter.call('tryLock', 'import')).toBe(false)
+      const next = waiter.call('holdLock', 'import')
+      expect(await holder.stop('SIGTERM')).toBe(0)
+      const successor = deployment.start(build, holder.peer)
+      expect((await next).token).toBeGreaterThan(held.token)
+      ;[held, holder, waiter] = [await next, waiter, successor]
+    }
+  },
+)
 
 it.for(tested('postgres', 'redis', 'raft'))(
   'many locks do not disturb an election or a job of the previous release on %s',

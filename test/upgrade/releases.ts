@@ -5,11 +5,22 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { hasHistory, NO_HISTORY, releaseCommits } from '../../scripts/check/history.mjs'
 import { root } from '../../scripts/check/steps.mjs'
+import { compareVersions } from './versions.ts'
 
 const execute = promisify(execFile)
-const versions = Object.keys(releaseCommits)
+const versions = Object.keys(releaseCommits).toSorted(compareVersions)
 
 export const previousVersion = versions.at(-1)!
+
+/** The promises of the page on stability hold from this release on. */
+export const firstPromised = '1.0.0-rc.1'
+
+/** The two ends of the releases whose programs, scripts and replicas have to work with the checkout. */
+export const promisedVersions = [...new Set([firstPromised, previousVersion])].toSorted(compareVersions)
+
+/** The checkout stands in for the first promised release until that has a commit. */
+export const isCheckout = (version: string): boolean =>
+  version === firstPromised && !versions.includes(version)
 
 /** The previous release, or all with `MANDATE_RELEASES=all`. */
 export const testedVersions = process.env['MANDATE_RELEASES'] === 'all' ? versions : [previousVersion]
@@ -36,7 +47,7 @@ const SINCE = {
 }
 
 export function has(version: string, feature: keyof typeof SINCE): boolean {
-  return version.localeCompare(SINCE[feature], 'en', { numeric: true }) >= 0
+  return compareVersions(version, SINCE[feature]) >= 0
 }
 
 /** A built package. */
@@ -49,6 +60,7 @@ export const checkout: Build = { name: 'checkout', folder: root }
 
 /** Builds the release in `.cache/`, unless an earlier run has done so. */
 export async function built(version: string): Promise<Build> {
+  if (isCheckout(version)) return { name: version, folder: root }
   const commit = releaseCommits[version]
   if (commit === undefined) throw new Error(`releases.json does not list ${version}`)
   const cache = join(root, '.cache/releases')

@@ -10,7 +10,7 @@ import { MysqlServer, urlOf } from '../servers/mysql.ts'
 import { PostgresServer } from '../servers/postgres.ts'
 import { RedisServer } from '../servers/redis.ts'
 import { ZooKeeperServers } from '../servers/zookeeper.ts'
-import { has, previousVersion } from './releases.ts'
+import { has, isCheckout, previousVersion } from './releases.ts'
 
 export interface RunningStore {
   /** For the CLI. */
@@ -106,9 +106,10 @@ export const TEST_OPTIONS = {
   timeout: listed === undefined ? 280_000 : 600_000,
 }
 
-/** The releases before the previous one run on three stores at most. */
+/** Other releases than the previous one run on three stores at most, and the checkout beside itself on only one. */
 export function storesOf(version: string): readonly Store[] {
   if (version === previousVersion) return testedStores
+  if (isCheckout(version)) return testedStores.filter((store) => store === 'postgres')
   const stores = has(version, 'databases') ? ['postgres', 'redis', 'raft'] : ['raft']
   return testedStores.filter((store) => stores.includes(store))
 }

@@ -1,7 +1,4 @@
-/**
- * The checkout stores a trigger without the lock of the controls, and a writer of the previous release fails if the
- * controls change while it holds that lock. So both trigger jobs throughout a rolling deploy, and no call may fail.
- */
+/** Replicas of both releases trigger jobs throughout a rolling deploy, and no call may fail. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeAll, it } from 'vitest'
 import { peerIds } from '../cli/cluster.ts'
