@@ -1,5 +1,4 @@
 /** `mandate config print`: every setting with its value and its source. Secrets are printed as ***. */
-import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
 import { resolveConfig, wantsJson } from '../config/config.ts'
 import type { Resolved } from '../config/config.ts'
@@ -11,7 +10,8 @@ import { hidden, hideSecrets, isSecretName, secretVariables } from '../../input/
 import { settingKeys, settings } from '../config/settings.ts'
 import type { FileSetting } from '../config/setting.ts'
 import type { SettingKey } from '../config/settings.ts'
-import { print, printJson, printNotice } from '../terminal/streams.ts'
+import { printResult } from '../json/print-result.ts'
+import { print, printNotice } from '../terminal/streams.ts'
 import { table } from '../terminal/table.ts'
 import { printableUrl } from '../../input/database-url.ts'
 import type { Source } from '../config/read-settings.ts'
@@ -29,7 +29,7 @@ export async function configPrint(context: CommandContext): Promise<number> {
   const { value: backend } = resolved.backend
   if (backend !== undefined)
     for (const warning of backendKind(backend)?.warnings?.(backend) ?? []) printNotice(warning)
-  if (wantsJson(context)) printJson('config print', version, { settings: rows })
+  if (wantsJson(context)) printResult('config print', { settings: rows })
   else
     print(
       table(

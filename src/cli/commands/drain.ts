@@ -14,13 +14,13 @@ import {
   undrainMachine,
 } from '../../system/drain-folder.ts'
 import type { StillLed } from '../../system/drain-folder.ts'
-import { version } from '../../version.ts'
 import type { CommandContext } from '../config/command.ts'
 import { resolveConfig, wantsJson, settingsOf } from '../config/config.ts'
 import { formatDuration } from '../../input/duration.ts'
 import { exitCode } from '../terminal/exit-codes.ts'
 import { Interrupted, interruption } from '../terminal/interruption.ts'
-import { print, printJson, printNotice } from '../terminal/streams.ts'
+import { printResult } from '../json/print-result.ts'
+import { print, printNotice } from '../terminal/streams.ts'
 import { drainSettings } from '../operator/settings.ts'
 
 const PAUSE_MS = 100
@@ -50,7 +50,7 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
   }
   const elections = left.flatMap((process) => process.elections)
   if (wantsJson(context))
-    printJson('drain', version, {
+    printResult('drain', {
       at: Date.now(),
       folder,
       outcome: left.length === 0 ? 'done' : 'late',
@@ -70,7 +70,7 @@ async function drainUnless(signal: AbortSignal, context: CommandContext): Promis
 export async function undrain(context: CommandContext): Promise<number> {
   const folder = folderOf(context)
   const wasDrained = withRights(folder, () => undrainMachine(folder))
-  if (wantsJson(context)) printJson('undrain', version, { at: Date.now(), folder, wasDrained })
+  if (wantsJson(context)) printResult('undrain', { at: Date.now(), folder, wasDrained })
   else
     print(
       wasDrained ? 'undrained: candidates of this machine may lead again' : 'this machine was not drained',

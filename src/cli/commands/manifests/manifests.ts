@@ -11,7 +11,8 @@ import { jsonIn } from '../../../clients/foreign-data.ts'
 import { makeFolders } from '../../../system/files/make-folders.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
 import { flagKey, variableOf } from '../../config/variables.ts'
-import { print, printError, printJson } from '../../terminal/streams.ts'
+import { printResult } from '../../json/print-result.ts'
+import { print, printError } from '../../terminal/streams.ts'
 import { kustomizationFor, objectsFor } from './documents.ts'
 import type { ManifestFile } from './documents.ts'
 import { checkedImage, checkedName, checkedNamespace, checkedStoredName } from './plan.ts'
@@ -54,9 +55,9 @@ export async function manifests(context: CommandContext): Promise<number> {
     const files = [...objects, kustomizationFor(plan)]
     const folder = resolve(context.cwd, out)
     await writeAll(folder, files)
-    if (wantsJson(context)) printJson('manifests', version, { folder, files: files.map(({ file }) => file) })
+    if (wantsJson(context)) printResult('manifests', { folder, files: files.map(({ file }) => file) })
     else printError(`mandate: wrote ${files.length} files; apply them with: kubectl apply -k ${folder}`)
-  } else if (wantsJson(context)) printJson('manifests', version, { folder: null, files: objects })
+  } else if (wantsJson(context)) printResult('manifests', { folder: null, files: objects })
   else
     print(
       objects

@@ -4,7 +4,9 @@ import type { EventStreams } from '../../http/event-streams.ts'
 import type { Answer } from '../../http/http-server.ts'
 import { envelope, json } from '../../http/router.ts'
 import type { Route } from '../../http/router.ts'
-import type { ElectionView } from './election-view.ts'
+import { routeFields } from '../../json/fields.ts'
+import { written } from '../../json/written.ts'
+import type { ElectionJson, ElectionView } from './election-view.ts'
 import type { Compat } from '../../config/http-settings.ts'
 
 export interface ElectionRoutesOptions {
@@ -20,7 +22,7 @@ export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<stri
   const path = `/v1/elections/${encodeURIComponent(view.election)}`
   const routes = new Map<string, Route>([
     ['/leader', () => leader(options)],
-    [path, () => json(command, 200, view.answer())],
+    [path, () => json(command, 200, publicJson(view.answer()))],
     [`${path}/events`, (request) => streams.answer(request, command, () => eventOf(command, view))],
   ])
   if (compat !== undefined) {
@@ -37,10 +39,12 @@ export function electionRoutes(options: ElectionRoutesOptions): ReadonlyMap<stri
 /** The status code also says whether this candidate leads, for load balancers, probes and `curl -f`. */
 function leader({ command, view }: ElectionRoutesOptions): Answer {
   const answer = view.answer()
-  return json(command, answer.candidate?.leads === true ? 200 : 503, answer)
+  return json(command, answer.candidate?.leads === true ? 200 : 503, publicJson(answer))
 }
 
 /** Returns an event for the stream. */
 export function eventOf(command: string, view: ElectionView): object {
-  return envelope(command, view.forEvent())
+  return envelope(command, publicJson(view.forEvent()))
 }
+
+const publicJson = (state: ElectionJson): object => written(routeFields['/leader'], state)

@@ -17,12 +17,12 @@ import { lookUpOf } from '../../../embedded/cluster/tcp/look-up.ts'
 import { tcpConnector } from '../../../embedded/cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../../errors.ts'
 import { systemClock } from '../../../system/clock.ts'
-import { version } from '../../../version.ts'
 import { isEmbedded } from '../../../url/description.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../../config/config.ts'
 import { exitCode } from '../../terminal/exit-codes.ts'
-import { print, printJson, printNotice } from '../../terminal/streams.ts'
+import { printResult } from '../../json/print-result.ts'
+import { print, printNotice } from '../../terminal/streams.ts'
 
 const LIMIT_MS = 10_000
 const PAUSE_MS = 500
@@ -41,7 +41,7 @@ export async function bootstrap(context: CommandContext): Promise<number> {
   const { founded, members, problem } = result
   if (isJson) {
     const seen = replicas.map(({ address, replica: { id } }) => ({ id, address }))
-    printJson('bootstrap', version, { ...result, replicas: seen })
+    printResult('bootstrap', { ...result, replicas: seen })
   } else if (founded) print(`bootstrapped the cluster of ${members?.join(', ')}`)
   if (problem !== null) printNotice(problem)
   return founded ? exitCode.done : exitCode.negative

@@ -7,7 +7,6 @@ import { isPeerId } from '../../../embedded/drivers/embedded/options.ts'
 import type { MembersChange, RaftBackend } from '../../../backends/raft.ts'
 import type { ClusterMembers } from '../../../embedded/cluster/wire/messages.ts'
 import { MandateError, isMandateError } from '../../../errors.ts'
-import { version } from '../../../version.ts'
 import { bestView } from '../../../embedded/drivers/report/cluster-report.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { wantsJson, settingsOf, storeFlags } from '../../config/config.ts'
@@ -17,7 +16,8 @@ import { exitCode, UsageError } from '../../terminal/exit-codes.ts'
 import { statusOf } from '../../../embedded/drivers/report/peer-lists.ts'
 import { isEmbeddedBackend } from '../cluster-identity.ts'
 import { backendType, openReader } from '../../diagnosis/read-only-backend.ts'
-import { print, printJson, printNotice } from '../../terminal/streams.ts'
+import { printResult } from '../../json/print-result.ts'
+import { print, printNotice } from '../../terminal/streams.ts'
 import { table } from '../../terminal/table.ts'
 import { operatorSettings } from '../../operator/settings.ts'
 
@@ -193,7 +193,7 @@ function report(backend: EmbeddedBackend<Guarantee>, view: ClusterView, isJson: 
     best !== undefined && canChange(backend) && backend.clusterId.includes('~') ? backend.clusterId : null
   if (isJson) {
     const cluster = best?.cluster ?? backend.cluster
-    printJson('members', version, { at: Date.now(), cluster, clusterId, quorum, wanted, members: peers })
+    printResult('members', { at: Date.now(), cluster, clusterId, quorum, wanted, members: peers })
   } else {
     const { length } = known.voters
     if (best !== undefined && length > 0)

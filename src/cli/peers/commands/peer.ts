@@ -2,7 +2,6 @@
 import { ownPlace } from '../../../embedded/drivers/raft/replica-identity.ts'
 import { reportOf } from '../../../embedded/drivers/report/cluster-report.ts'
 import { MandateError } from '../../../errors.ts'
-import { version } from '../../../version.ts'
 import type { CommandContext } from '../../config/command.ts'
 import { requireBackend, resolveConfig, wantsJson } from '../../config/config.ts'
 import { isEmbedded, type BackendDescription } from '../../../url/description.ts'
@@ -16,7 +15,8 @@ import { isEmbeddedBackend } from '../cluster-identity.ts'
 import { watchQuorum } from '../quorum-watch.ts'
 import { readable } from '../../../redaction/error-text.ts'
 import { reportSparingly } from '../../diagnosis/throttled-report.ts'
-import { print, printJson, printNotice } from '../../terminal/streams.ts'
+import { printResult } from '../../json/print-result.ts'
+import { print, printNotice } from '../../terminal/streams.ts'
 import { untilStopped } from '../../terminal/until-stopped.ts'
 import { orAborted } from '../../../waiting/abort.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
@@ -64,7 +64,8 @@ export async function peer(context: CommandContext): Promise<number> {
   try {
     await backend.start()
     try {
-      if (wantsJson(context)) printJson('peer', version, { ...identity, url: server?.url ?? null })
+      if (wantsJson(context))
+        printResult('peer', { ...identity, expect: identity.expect, url: server?.url ?? null })
       else print(readyLine(identity, server?.url))
     } catch (error) {
       // A full disk for the log output must not take a voter out of the cluster.

@@ -6,7 +6,6 @@ import { credentialsOf } from '../../../embedded/cluster/tcp/credentials.ts'
 import { tcpConnector } from '../../../embedded/cluster/tcp/tcp-connector.ts'
 import { MandateError } from '../../../errors.ts'
 import { systemClock } from '../../../system/clock.ts'
-import { version } from '../../../version.ts'
 import { isEmbedded, type BackendDescription, type EmbeddedDescription } from '../../../url/description.ts'
 import { found } from './bootstrap.ts'
 import type { CommandContext } from '../../config/command.ts'
@@ -17,7 +16,8 @@ import { exitCode } from '../../terminal/exit-codes.ts'
 import { engineOf, statusOf } from '../../../embedded/drivers/report/peer-lists.ts'
 import { idOf, isEmbeddedBackend, type Listed } from '../cluster-identity.ts'
 import { readerOf } from '../../diagnosis/read-only-backend.ts'
-import { printJson, printNotice } from '../../terminal/streams.ts'
+import { printResult } from '../../json/print-result.ts'
+import { printNotice } from '../../terminal/streams.ts'
 import { isBlank } from '../../../embedded/cluster/wire/peer-problem.ts'
 import { recoverSettings } from '../../operator/settings.ts'
 
@@ -44,7 +44,7 @@ async function recoverWith(
   const lost = silent.map(({ peer }) => peer)
   const left = answers.map(({ peer }) => peer)
   const end = (recovered: boolean, text: string, code: number = exitCode.negative): number => {
-    if (wantsJson(context)) printJson('recover', version, { recovered, lost, left })
+    if (wantsJson(context)) printResult('recover', { recovered, lost, left })
     printNotice(text)
     return code
   }
