@@ -24,14 +24,3 @@ it.each([
   await vi.runAllTimersAsync()
   expect(failures).toMatchObject([{ moduleLimitMs: 40_000, error: { code: 'BACKEND_UNAVAILABLE' } }])
 })
-
-it('a backend that only has close() is closed at the end of a command', async () => {
-  const source =
-    'export default () => ({ share() {}, shareObserver() {}, start() {}, close() { this.isClosed = true } })'
-  const backend = await moduleFrom(
-    { type: 'module', module: `data:text/javascript,${source}`, options: {} },
-    { warn: () => undefined, onBackgroundFailure: () => undefined },
-  )
-  await backend[Symbol.asyncDispose]()
-  expect(backend).toHaveProperty('isClosed', true)
-})

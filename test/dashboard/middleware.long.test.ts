@@ -278,16 +278,3 @@ test('a page without its script and its style sheet says that it may be out of d
   const page = await open((await listen(express().all(PATH, withoutAssets, route(dashboard)))) + PATH)
   expect(await page.getByText('it may be out of date').isVisible()).toBe(true)
 })
-
-test('the script also updates a page from another release, which has no #not-live notice', async () => {
-  const { dashboard } = await startShop()
-  let pages = 0
-  const withoutNotice: Handler = async ({ query, url }, response, next) => {
-    if (query['asset']) return next()
-    const answer = await dashboard.fetch(new Request(`http://shop.example${url}`), OPERATOR)
-    pages++
-    response.setHeader('content-type', 'text/html').end((await answer.text()).replace('id="not-live"', ''))
-  }
-  await open((await listen(express().all(PATH, withoutNotice, route(dashboard)))) + PATH)
-  await expect.poll(() => pages, { timeout: 30_000 }).toBeGreaterThan(1)
-})

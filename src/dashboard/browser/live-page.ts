@@ -32,8 +32,7 @@ export class LivePage {
 
   follow(): void {
     setInterval(() => this.#check(), CHECK_MS)
-    // During a deploy, the page may have come from a replica with another release.
-    document.querySelector('#not-live')?.remove()
+    document.querySelector('#not-live')!.remove()
     document.documentElement.classList.add('live')
     document.addEventListener('visibilitychange', () => this.#check())
     this.#check()
