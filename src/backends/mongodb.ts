@@ -3,14 +3,9 @@
  *
  * @module
  */
-import type { Backend, BackendCapabilities } from '../contract/backend.ts'
+import type { Backend } from '../contract/backend.ts'
 import type { OptionRule } from '../contract/option-problems.ts'
-import {
-  checkDatabase,
-  databaseCapabilities,
-  databaseRule,
-  defineDatabase,
-} from './database/define-database.ts'
+import { checkDatabase, databaseRule, defineDatabase } from './database/define-database.ts'
 import { withCallersContext } from './database/url-source.ts'
 import type { DatabaseOptions } from './database/define-database.ts'
 import type { MongodbDatabase } from './mongodb/clients.ts'
@@ -28,8 +23,6 @@ export interface MongodbOptions extends DatabaseOptions {
   /** The prefix of the collection names. @default 'mandate' */
   readonly prefix?: string | undefined
 }
-
-export const mongodbCapabilities: BackendCapabilities = databaseCapabilities
 
 const PREFIX: OptionRule = [
   (value: unknown) => typeof value === 'string' && /^(?!system\.)\w[\w.-]{0,99}$/.test(value),

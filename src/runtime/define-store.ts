@@ -31,7 +31,10 @@ export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming
   }
 }
 
-/** Like `defineBackend`, but for a `StoreDriver`. */
+/**
+ * Like `defineBackend`, but for a `StoreDriver`.
+ * @experimental A minor release may change it.
+ */
 export function defineStore(create: (env: BackendEnv) => StoreDriver, options: BackendOptions): Backend {
   const backend = defineBackend((env) => managed(create(env), env, options.timing), options)
   return Object.assign(backend, { reconnects: true })

@@ -1,10 +1,11 @@
-import { mysql, mysqlCapabilities } from '../../../src/backends/mysql.ts'
+import { databaseCapabilities } from '../../../src/backends/database/define-database.ts'
+import { mysql } from '../../../src/backends/mysql.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { MysqlServer, urlOf } from '../mysql.ts'
 
 playOnDatabase({
   name: 'mysql',
-  capabilities: mysqlCapabilities,
+  capabilities: databaseCapabilities,
   start: () => MysqlServer.start(),
   backend: (address, options) => mysql({ database: urlOf(address), ...options }),
   edits: (server, prefix) => {

@@ -1,5 +1,6 @@
 import { MongoClient, type Db } from 'mongodb'
-import { mongodb, mongodbCapabilities } from '../../../src/backends/mongodb.ts'
+import { databaseCapabilities } from '../../../src/backends/database/define-database.ts'
+import { mongodb } from '../../../src/backends/mongodb.ts'
 import { STORE, type StoreDocument } from '../../../src/backends/mongodb/documents.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { urlOf, type MongoServers } from '../mongodb.ts'
@@ -12,7 +13,7 @@ async function edit({ url }: MongoServers, change: (db: Db) => Promise<unknown>)
 export function playOnMongo(start: () => Promise<MongoServers>): void {
   playOnDatabase({
     name: 'mongodb',
-    capabilities: mongodbCapabilities,
+    capabilities: databaseCapabilities,
     start,
     // The server creates one collection at a time, so concurrent cases would time out while they wait for theirs.
     prepare: (server, prefix) =>

@@ -1,10 +1,11 @@
-import { postgres, postgresCapabilities } from '../../../src/backends/postgres.ts'
+import { postgres } from '../../../src/backends/postgres.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { PostgresServer } from '../postgres.ts'
 
 playOnDatabase({
   name: 'postgres',
-  capabilities: postgresCapabilities,
+  // A backend connects only when it is used.
+  capabilities: postgres({ database: 'postgres://127.0.0.1/unused' }).capabilities,
   start: () => PostgresServer.start(),
   backend: (address, options) => postgres({ database: `postgres://mandate@${address}/postgres`, ...options }),
   edits: (server, prefix) => ({

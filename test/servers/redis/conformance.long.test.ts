@@ -1,10 +1,11 @@
-import { redis, redisCapabilities } from '../../../src/backends/redis.ts'
+import { databaseCapabilities } from '../../../src/backends/database/define-database.ts'
+import { redis } from '../../../src/backends/redis.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { RedisServer } from '../redis.ts'
 
 playOnDatabase({
   name: 'redis',
-  capabilities: redisCapabilities,
+  capabilities: databaseCapabilities,
   start: () => RedisServer.start(),
   backend: (address, options) => redis({ database: `redis://${address}`, ...options }),
   prepare: (server, prefix) => server.age(prefix),
