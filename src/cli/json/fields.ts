@@ -5,7 +5,7 @@
 import type { ClusterState, ElectionReport } from '../../contract/cluster-report.ts'
 import type { LeaderJson } from '../../contract/leader-json.ts'
 import type { ElectionFailure } from '../../diagnosis/election-failures.ts'
-import type { HeldLock } from '../../diagnosis/held-locks.ts'
+import type { StatusLock } from '../../diagnosis/held-locks.ts'
 import type { JobReport } from '../../diagnosis/job-reports.ts'
 import type { SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { StatusProblem } from '../../diagnosis/status.ts'
@@ -27,7 +27,7 @@ const leader = {
 
 const health = { state: true, reason: true, cause: true } as const
 
-/** This type is public already, so the JSON has all of it. */
+// A type that is public already is `Required` here, so that the JSON has all of it.
 const record = {
   job: true,
   tick: true,
@@ -153,14 +153,16 @@ const backend = {
 } satisfies FieldsOf<BackendStatus>
 
 const lock = {
-  application: true,
   name: true,
+  lock: true,
   election: true,
   holder: true,
   token: true,
   heldMs: true,
+  askedToStopAt: true,
   isStuck: true,
-} satisfies FieldsOf<HeldLock>
+  waiting: true,
+} satisfies Required<FieldsOf<StatusLock>>
 
 const problem = {
   kind: true,
@@ -169,7 +171,7 @@ const problem = {
   advice: true,
   command: true,
   alternative: { advice: true, command: true },
-} satisfies FieldsOf<StatusProblem>
+} satisfies Required<FieldsOf<StatusProblem>>
 
 const handover = {
   at: true,
