@@ -5,8 +5,5 @@ export const LOCK_HASH_LENGTH = 32
 
 export const LOCK_PATTERN = /\.lock\.[0-9a-f]{32}$/
 
-/** A guard that keeps the token of every election accepts this many names of locks, which it counts apart. */
-export const GUARDED_LOCKS_MAX = 10_000
-
 /** False for a lock with an `exactName`, which stores, guards and readers treat as an ordinary election. */
 export const isLockElection = (name: string): boolean => LOCK_PATTERN.test(name)
