@@ -12,11 +12,3 @@ export function spreadElectionName(spread: string, part: SpreadPart): string {
 export function spreadOfElection(election: string): string | undefined {
   return PART.exec(election)?.[1]
 }
-
-/** The activity of a failed release. A spread releases hundreds of elections at once, which is one failure to a reader. */
-export function releaseOf(election: string): string {
-  const spread = spreadOfElection(election)
-  return spread === undefined
-    ? `release of election '${election}'`
-    : `release of the keys of spread '${spread}'`
-}

@@ -10,6 +10,7 @@
  * several gaps' time, so that a lock without contention is rarely delayed.
  */
 import type { Cancellable, Session } from '../contract/backend.ts'
+import { isHeldBack } from '../contract/lock-names.ts'
 import type { ElectionSettings } from '../election/options.ts'
 import type { Timer } from '../seams/clock.ts'
 import { settledOrAborted } from '../waiting/abort.ts'
@@ -29,6 +30,15 @@ interface Served {
   usedMs: number
   hasRivals: boolean
   releasedAtMs: number
+  /** The token of its last turn. */
+  token?: bigint
+}
+
+/** The times are those of the turn's campaign, by the monotonic clock. */
+interface Turn {
+  readonly startedAtMs: number
+  readonly wonAtMs: number
+  readonly token: bigint
 }
 
 export class Rounds {
@@ -48,11 +58,12 @@ export class Rounds {
     return served.hasRivals || served.usedMs >= ALONE_GAPS * this.gapMs
   }
 
-  /** This process has released the lock. The times are those of its campaign, by the monotonic clock. */
-  served(election: string, { startedAtMs, wonAtMs }: { startedAtMs: number; wonAtMs: number }): void {
+  /** This process has released the lock. */
+  served(election: string, { startedAtMs, wonAtMs, token }: Turn): void {
     if (this.#served.size >= NAMES_MAX) this.#served.clear()
     const served = this.#served.getOrInsert(election, { usedMs: 0, hasRivals: false, releasedAtMs: 0 })
     served.releasedAtMs = this.#nowMs
+    served.token = token
     served.usedMs += Math.max(1, served.releasedAtMs - startedAtMs)
     served.hasRivals ||= wonAtMs - startedAtMs > this.gapMs / 2
   }
@@ -66,12 +77,12 @@ export class Rounds {
     session: Session,
     { signal, triesOnce }: Cancellable & { readonly triesOnce: boolean },
   ): Promise<boolean> {
-    const { env, candidateId } = this.#settings
+    const { env } = this.#settings
     const { promise, resolve } = Promise.withResolvers<boolean>()
     /** By candidate id, the token of each rival's turn. */
     const turns = new Map<string, bigint>()
     // Directly after its own release, this process knows of the vacancy before any observer does.
-    const releasedAtMs = this.#served.get(election)?.releasedAtMs ?? -Infinity
+    const { releasedAtMs = -Infinity, token: ownToken = 0n } = this.#served.get(election) ?? {}
     let freeSinceMs = this.#nowMs - releasedAtMs < this.gapMs ? releasedAtMs : undefined
     let timer: Timer | undefined
     const observation = session.observe(election, {
@@ -79,8 +90,8 @@ export class Rounds {
         freeSinceMs ??= this.#nowMs
         timer ??= env.clock.setTimer(Math.max(0, freeSinceMs + this.gapMs - this.#nowMs), () => resolve(true))
       },
-      led: ({ id, token }) => {
-        if (id === candidateId) return
+      led: ({ id, token, metadata }) => {
+        if (token <= ownToken || isHeldBack(metadata)) return
         const endsGap = timer !== undefined && this.#nowMs - freeSinceMs! >= NEARLY * this.gapMs
         // An observer may miss a gap, but a rival's second turn shows that a new round has begun.
         const isSecondTurn = turns.getOrInsert(id, token) !== token

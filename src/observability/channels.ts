@@ -17,10 +17,20 @@ interface AboutJob {
 }
 
 /**
- * How a call for a lock has ended. With the first three its work has run, and `lost` means that the lock was not held until
- * the end of that work. `cancelled` includes the calls that `close()` has ended, and `refused` stands for any other error.
+ * How a call for a lock has ended. With the first four its work has run: `interrupted` work has read `signal` and was told
+ * to stop, and `lost` means that the lock was not held until the end of the work. `skipped` and `timeout` have met a holder.
+ * `cancelled` includes the calls that `close()` has ended, and `refused` stands for any other error.
  */
-export type LockOutcome = 'succeeded' | 'failed' | 'lost' | 'skipped' | 'timeout' | 'cancelled' | 'refused'
+export type LockOutcome =
+  | 'succeeded'
+  | 'failed'
+  | 'interrupted'
+  | 'lost'
+  | 'skipped'
+  | 'timeout'
+  | 'unavailable'
+  | 'cancelled'
+  | 'refused'
 
 /**
  * The messages of each `node:diagnostics_channel` channel. Subscribers are called synchronously from the election's

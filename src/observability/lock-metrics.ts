@@ -9,9 +9,11 @@ const BOUNDS_S = [0.001, 0.005, 0.025, 0.1, 0.5, 2.5, 10, 30, 120]
 const OUTCOMES: readonly LockOutcome[] = [
   'succeeded',
   'failed',
+  'interrupted',
   'lost',
   'skipped',
   'timeout',
+  'unavailable',
   'cancelled',
   'refused',
 ]

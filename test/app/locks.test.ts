@@ -26,6 +26,7 @@ async function twoReplicas({ onDatabase = true } = {}) {
 function hold(replica: Mandate, name: string) {
   const [begun, done] = [Promise.withResolvers<Lock>(), Promise.withResolvers<string>()]
   const call = replica.lock(name, (lock) => (begun.resolve(lock), done.promise))
+  call.catch(() => undefined)
   return { begun: begun.promise, call, finish: () => done.resolve('finished') }
 }
 
@@ -46,18 +47,22 @@ describe('the callers of one process', () => {
     expect(log).toEqual(numbers.flatMap((each) => [`begin ${each}`, `end ${each}`]))
   })
 
-  it('share a token after work that has succeeded', async () => {
+  it('pass the lock on without a request until a holder reads the token', async () => {
     const { fleet, a } = await twoReplicas()
-    const [first, second] = await fleet.settle(Promise.all([a.lock('x', tokenOf), a.lock('x', tokenOf)]), 50)
-    expect(second).toBe(first)
+    const timeOf = (): number => fleet.clock.monotonicMs()
+    const fenced = (lock: Lock): number => (tokenOf(lock), timeOf())
+    const works = [timeOf, timeOf, fenced, timeOf]
+    const times = await fleet.settle(Promise.all(works.map((work) => a.lock('x', work))), 50)
+    expect(times.map((each) => each > times[0]!)).toEqual([false, false, false, true])
   })
 
-  it.each(['has thrown', 'was aborted', 'was disposed of'] as const)(
+  it.each(['has succeeded', 'has thrown', 'was aborted', 'was disposed of'] as const)(
     'get a higher token after a holder that %s',
     async (how) => {
       const { fleet, a } = await twoReplicas()
       const stop = new AbortController()
       const first = {
+        'has succeeded': () => a.lock('x', tokenOf),
         'has thrown': () => a.lock('x', ({ token }) => Promise.reject(token)).catch((token: bigint) => token),
         'was aborted': () => a.lock('x', ({ token }) => (stop.abort(), token), { signal: stop.signal }),
         'was disposed of': async () => {
@@ -75,10 +80,14 @@ describe('the callers of one process', () => {
     const { fleet, backend, a } = await twoReplicas({ onDatabase: false })
     const first = hold(a, 'x')
     const second = a.lock('x', (lock) => ({ token: lock.token, isStopped: lock.signal.aborted }))
-    const { token, electionName: election, signal } = await fleet.settle(first.begun, 3)
+    const { electionName: election, signal } = await fleet.settle(first.begun, 3)
     signal.addEventListener('abort', first.finish)
+    // Only an operator knows the token, or the turn would end anyway.
+    const state = await fleet.settle(createElection({ name: election, backend }).current(), 3)
+    const token = state.type === 'led' ? state.leader.token : 0n
     void backend.requestHandover!({ election, token, to: null }, {}).catch(() => undefined)
-    const next = await fleet.settle(second, 200)
+    await expect(fleet.settle(first.call, 200)).rejects.toMatchObject({ code: 'LOCK_INTERRUPTED' })
+    const next = await fleet.settle(second)
     expect([next.token > token, next.isStopped]).toEqual([true, false])
     expect(fleet.reported('LEADERSHIP_LOST')).toEqual([])
   })
@@ -150,7 +159,7 @@ describe('a call', () => {
     await fleet.settle(held.begun, 20)
     const work = (): number => fleet.log.push('ran')
     await expect(fleet.settle(a.lock('x', work, { waitMs: 500 }), 500)).rejects.toThrow(/this process holds/)
-    await expect(fleet.settle(b.lock('x', work), 3 * LEASE_MS)).rejects.toMatchObject({
+    await expect(fleet.settle(b.lock('x', work), 3 * LEASE_MS + 20)).rejects.toMatchObject({
       code: 'TIMEOUT',
       message: expect.stringMatching(/lock "x".*another process holds/) as string,
     })
@@ -167,7 +176,7 @@ describe('a call', () => {
   it('gets DEADLOCK inside the work of the same lock, but not once that work has ended', async () => {
     const { fleet, a, sleep } = await twoReplicas()
     const nested = a.lock('x', () => a.lock('y', () => a.lock('x', () => 1)))
-    await expect(fleet.settle(nested, 50)).rejects.toMatchObject({ code: 'DEADLOCK' })
+    await expect(fleet.settle(nested, 3 * LEASE_MS + 50)).rejects.toMatchObject({ code: 'DEADLOCK' })
     const { later } = await fleet.settle(
       a.lock('x', () => ({ later: sleep(20).then(() => a.lock('x', () => 'ran')) })),
       10,
@@ -175,12 +184,66 @@ describe('a call', () => {
     expect(await fleet.settle(later, 50)).toBe('ran')
   })
 
+  it('that waits for its own lock without a limit is logged', async () => {
+    const { fleet, a } = await twoReplicas()
+    const stop = new AbortController()
+    const call = a.lock('x', () => a.lock('x', () => 1, { waitMs: Infinity, signal: stop.signal }))
+    await fleet.pass(3 * LEASE_MS + 50)
+    expect(fleet.reported('DEADLOCK')).toEqual([{ lock: 'x' }])
+    stop.abort()
+    await expect(fleet.settle(call, 50)).rejects.toMatchObject({ code: 'CANCELLED' })
+  })
+
+  it('gets a free lock however short its waitMs is', async () => {
+    const { fleet, a } = await twoReplicas()
+    expect(
+      await fleet.settle(
+        a.lock('x', () => 'ran', { waitMs: 0.1 }),
+        50,
+      ),
+    ).toBe('ran')
+  })
+
+  it('exceeds its waitMs by at most 2 s, and says whether the store is silent or it has only queued', async () => {
+    const { fleet, backend, a } = await twoReplicas()
+    fleet.store.faults.delayReplies(backend, 2500)
+    const calls = Array.from({ length: 200 }, (_, n) =>
+      a.lock(`order:${n}`, () => 1, { waitMs: n < 125 ? 200 : 100 }),
+    )
+    const results = await fleet.settle(Promise.allSettled(calls), 2200)
+    const rejected = (why: RegExp) => ({
+      reason: { code: 'BACKEND_UNAVAILABLE', message: expect.stringMatching(why) as string },
+    })
+    expect([results[0], results[199]]).toMatchObject([rejected(/has not answered/), rejected(/only queued/)])
+  })
+
+  it('is not skipped because of a holder that had gone before it was made', async () => {
+    const { fleet, backend, a, b } = await twoReplicas()
+    const held = hold(b, 'x')
+    await fleet.settle(held.begun, 20)
+    fleet.store.faults.delayReplies(backend, 100)
+    const first = { hasEnded: false }
+    void a.tryLock('x', () => 1).then(() => (first.hasEnded = true))
+    await fleet.pass(250)
+    held.finish()
+    await fleet.settle(held.call, 20)
+    expect(first.hasEnded).toBe(false)
+    expect(
+      await fleet.settle(
+        a.tryLock('x', () => 2),
+        2000,
+      ),
+    ).toEqual({ ran: true, value: 2 })
+  })
+
   it('leaves a lock that is no longer valid, and whose fence names the stored election', async () => {
     const { fleet, a } = await twoReplicas()
     const [lock] = await fleet.settle(Promise.all([a.lock('x', (each) => each), hold(a, 'x').begun]), 20)
     expect([lock.isValid(), lock.signal.aborted, lock.remainingMs()]).toEqual([false, true, 0])
     expect(() => lock.assertValid()).toThrow(expect.objectContaining({ code: 'LEADERSHIP_LOST' }))
-    expect(fenceOf(lock).election).toBe('shop.lock.2d711642b726b04401627ca9fbac32f5')
+    const fence = await fleet.settle(a.lock('z', fenceOf), 20)
+    expect(fence.election).toBe(lockElectionName('shop', 'z'))
+    expect(lock.electionName).toBe('shop.lock.2d711642b726b04401627ca9fbac32f5')
   })
 
   it.each(['Ünï/../\0\n', 'x'.repeat(100_000), '\ud800', ' '])('takes any name (%#)', async (name) => {
@@ -196,7 +259,8 @@ describe('a call', () => {
   it.each([
     ['name', ['', () => 1]],
     ['work', ['x', {}]],
-    ['waitMs', ['x', () => 1, { waitMs: 0 }]],
+    ['waitMs', ['x', () => 1, { waitMs: -1 }]],
+    ['timeoutMs', ['x', () => 1, { timeoutMs: 0 }]],
     ['timeout', ['x', () => 1, { timeout: 5 }]],
   ])('refuses a bad %s', async (option, given) => {
     const { a } = await twoReplicas()
@@ -250,7 +314,24 @@ describe('a holder that an operator asks to stop', () => {
     expect(lock.isValid()).toBe(false)
     expect(fleet.reported('LEADERSHIP_LOST')).toHaveLength(1)
     held.finish()
-    expect(await held.call).toBe('finished')
+    await expect(held.call).rejects.toMatchObject({ code: 'LOCK_INTERRUPTED' })
+  })
+})
+
+describe('a holder that outlasts the signal of its caller by a lease', () => {
+  it('is a problem, and still keeps its lock and its result', async () => {
+    const { fleet, a, b, sleep } = await twoReplicas()
+    const client = new AbortController()
+    const work = (): Promise<string> => (client.abort(), sleep(2 * LEASE_MS).then(() => 'paid'))
+    const call = a.lock('x', work, { signal: client.signal })
+    await fleet.pass(LEASE_MS + 100)
+    const { problems } = await fleet.settle(
+      new StoreReader(fleet.connect('operator')).read({ name: 'shop' }),
+      200,
+    )
+    expect(problems).toHaveLength(1)
+    expect(await fleet.settle(b.tryLock('x', tokenOf), 100)).toEqual({ ran: false })
+    expect(await fleet.settle(call, LEASE_MS)).toBe('paid')
   })
 })
 
@@ -318,8 +399,9 @@ describe('at a shutdown', () => {
     const holder = a.lock('x', async (lock) => {
       await new Promise((resolve) => lock.signal.addEventListener('abort', resolve))
       await sleep(3 * LEASE_MS)
-      return [lock.isValid(), await a.lock('y', ({ signal }) => signal.aborted)]
+      fleet.log.push(`valid: ${lock.isValid()}`, await a.lock('y', () => 'has another lock'))
     })
+    holder.catch(() => undefined)
     const waiter = a.lock('x', () => 'ran')
     await fleet.pass(20)
     const closing = a.close()
@@ -327,7 +409,8 @@ describe('at a shutdown', () => {
     await expect(a.tryLock('z', () => 1)).rejects.toMatchObject({ code: 'CLOSED' })
     await expect(fleet.settle(closing, 2 * LEASE_MS)).rejects.toThrow('still pending')
     await fleet.settle(closing, LEASE_MS + 100)
-    expect(await holder).toEqual([true, true])
+    await expect(holder).rejects.toMatchObject({ code: 'LOCK_INTERRUPTED' })
+    expect(fleet.log).toEqual(['valid: true', 'has another lock'])
     expect(fleet.reported('LEADERSHIP_LOST')).toEqual([])
   })
 })

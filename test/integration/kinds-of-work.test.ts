@@ -175,10 +175,9 @@ describe.each(KINDS)('%s', (kind) => {
 test("close() returns to a lock's holder that has followed another under the same leadership", async () => {
   const { cluster, backend } = scene('lead')
   const shop = createMandate({ name: 'shop', backend, logger: false })
-  const first = shop.lock('token', ({ token }) => token)
-  const second = shop.lock('token', ({ token }) => shop.close().then(() => token))
-  const tokens = await cluster.run(Promise.all([first, second]), 10 * LEASE_MS)
-  expect(tokens[1]).toBe(tokens[0])
+  const first = shop.lock('token', () => 'first')
+  const second = shop.lock('token', () => shop.close().then(() => 'second'))
+  expect(await cluster.run(Promise.all([first, second]), 10 * LEASE_MS)).toEqual(['first', 'second'])
 })
 
 describe('onError returns retryInMs', () => {

@@ -76,10 +76,7 @@ export function playLockCounter(
 
       const all = lines()
       expect(all.filter(({ value }, index) => value !== index + 1).slice(0, 3)).toEqual([])
-      const isOutOfOrder = ({ token, id }: Line, index: number): boolean => {
-        const before = all[index - 1] ?? { token, id }
-        return token < before.token || (token === before.token && id !== before.id)
-      }
+      const isOutOfOrder = ({ token }: Line, index: number): boolean => token <= (all[index - 1]?.token ?? 0n)
       expect(all.filter(isOutOfOrder)).toEqual([])
     },
   )

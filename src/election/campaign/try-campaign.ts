@@ -4,6 +4,7 @@
  * because Raft queues every candidate, and a database makes all of them wait after a restart.
  */
 import type { Backend, Guarantee, LeaderRecord, Session } from '../../contract/backend.ts'
+import { isHeldBack } from '../../contract/lock-names.ts'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { cancelled, linkSignals } from '../../waiting/abort.ts'
@@ -146,7 +147,7 @@ class Attempt implements SingleAttempt {
       led: (record) => {
         this.#unreadable = undefined
         // If the record names this candidate, its win is about to arrive.
-        if (record.id !== candidateId) this.rivalIsAlive(record)
+        if (record.id !== candidateId && !isHeldBack(record.metadata)) this.rivalIsAlive(record)
       },
       vacant: () => (this.#unreadable = undefined),
       unknown: (error) => (this.#unreadable = { error }),

@@ -1,12 +1,12 @@
 import type { Candidacy } from '../../contract/backend.ts'
-import { releaseOf } from '../../contract/spread-names.ts'
+import { releaseOf } from '../../contract/titles.ts'
 import { MandateError } from '../../errors.ts'
 import type { ElectionSettings } from '../options.ts'
 
 /** Leaves a candidacy, and reports a failure. Never rejects: the store frees the election when the lease has run out. */
 export async function leave(
   candidacy: Candidacy,
-  { name, env, closeLimit }: ElectionSettings,
+  { name, metadata, env, closeLimit }: ElectionSettings,
 ): Promise<void> {
   try {
     if (
@@ -20,6 +20,6 @@ export async function leave(
       {},
     )
   } catch (error) {
-    env.report({ during: releaseOf(name), activity: 'release', error })
+    env.report({ during: releaseOf(name, metadata), activity: 'release', error })
   }
 }

@@ -1,0 +1,126 @@
+/**
+ * One call's wait for a lock, and the reason that it is given if it waits in vain.
+ *
+ * A caller answers "somebody else is doing it" differently from "the store is down", but when `waitMs` is over, it may not
+ * be known yet which is true. So the caller becomes *overdue*, and stays in the queue until it gets the lock, a holder is
+ * seen, or the time for that answer has passed too.
+ */
+import type { HeldLeadership } from '../election/leadership/leadership.ts'
+import { isMandateError } from '../errors.ts'
+import type { Timer } from '../seams/clock.ts'
+import { cancelled, onAbort } from '../waiting/abort.ts'
+import { isTransient } from '../waiting/back-off.ts'
+import { currentWork } from '../waiting/inside-work.ts'
+import { Hold } from './hold.ts'
+import type { LockHost } from './lock-candidate.ts'
+import { LockQueue, type Caller } from './lock-queue.ts'
+import { busy, deadlock, titleOf, unavailable, type Holder } from './messages.ts'
+import type { LockRequest } from './request.ts'
+
+/** How long after a positive `waitMs` the store may take to say who holds the lock. */
+const ANSWER_MS = 2000
+
+export class LockWait<T> implements Caller {
+  readonly host: LockHost
+  readonly name: string
+  readonly queue: LockQueue
+  readonly #request: LockRequest<T>
+  readonly #owners: readonly object[]
+  readonly #answer = Promise.withResolvers<Hold<T> | undefined>()
+  /** Work that is stopping already is left out, because it may need the lock to clean up. */
+  readonly #outer = currentWork().filter((work) => work.signal?.aborted === false)
+  /** The holder whose work has made this call. It need not await the call, so only a wait in vain shows a deadlock. */
+  readonly #origin: Hold | undefined
+  readonly #unlisten: () => void
+  #timer: Timer | undefined
+
+  /** `owners` stand for everything whose `close()` waits for the work. @throws CANCELLED */
+  constructor(host: LockHost, request: LockRequest<T>, owners: readonly object[]) {
+    const { signal, waitMs } = request
+    this.host = host
+    this.name = request.name
+    this.#request = request
+    this.#owners = owners
+    if (signal?.aborted === true) throw cancelled(signal, this.#during)
+    const queue = (this.queue = LockQueue.of(host.settings.backend, request.election))
+    this.#origin = queue.hold?.run.isCurrent === true ? queue.hold : undefined
+    this.#unlisten = onAbort(signal, () => this.cancel(cancelled(signal, this.#during)))
+    this.#limitWait()
+    queue.add(this, waitMs === 0)
+  }
+
+  /** Resolves with the hold, which has yet to be completed, or with undefined if `tryLock()` has found a holder. */
+  get answer(): Promise<Hold<T> | undefined> {
+    return this.#answer.promise
+  }
+
+  /** Does nothing once the caller has its answer. */
+  cancel(error: unknown): void {
+    if (this.queue.remove(this)) this.#reject(error)
+  }
+
+  // ---- for the queue ------------------------------------------------------------------------------------------------
+
+  granted(turn: HeldLeadership): Hold {
+    const options = { outer: this.#outer, env: this.host.settings.env, owners: this.#owners }
+    const hold = new Hold(turn, this.#request, options)
+    this.#resolve(hold)
+    return hold
+  }
+
+  refused(holder: Holder): void {
+    const { call, name, waitMs } = this.#request
+    if (call === 'tryLock') this.#resolve(undefined)
+    else this.#reject(this.#isDeadlocked ? deadlock(name) : busy(name, waitMs, holder))
+  }
+
+  /** The store's own TIMEOUT would pass for a holder, so every outage gets the same code. */
+  failed(error: unknown): void {
+    const isRefusal = isMandateError(error) && !isTransient(error)
+    this.#reject(isRefusal ? error : unavailable(this.name, { is: 'failing', error }))
+  }
+
+  #limitWait(): void {
+    const { waitMs, attemptMs } = this.#request
+    const giveUp = (): void => this.cancel(unavailable(this.name, this.queue.obstacle))
+    if (waitMs === 0) this.#after(attemptMs, giveUp)
+    else if (waitMs !== Infinity)
+      this.#after(waitMs, () => {
+        this.#after(ANSWER_MS, giveUp)
+        this.queue.expire(this)
+      })
+    else if (this.#origin !== undefined) this.#after(attemptMs, () => this.#reportDeadlock())
+  }
+
+  #after(ms: number, act: () => void): void {
+    this.#timer = this.host.settings.env.clock.setTimer(ms, act)
+  }
+
+  #reportDeadlock(): void {
+    if (this.#isDeadlocked)
+      this.host.settings.env.report({ during: this.#during, error: deadlock(this.name) })
+  }
+
+  get #isDeadlocked(): boolean {
+    return this.#origin !== undefined && this.#origin === this.queue.hold
+  }
+
+  get #during(): string {
+    return `the wait for ${titleOf(this.name)}`
+  }
+
+  #resolve(hold: Hold<T> | undefined): void {
+    this.#stopWaiting()
+    this.#answer.resolve(hold)
+  }
+
+  #reject(error: unknown): void {
+    this.#stopWaiting()
+    this.#answer.reject(error)
+  }
+
+  #stopWaiting(): void {
+    this.#timer?.cancel()
+    this.#unlisten()
+  }
+}

@@ -1,0 +1,25 @@
+import { it } from 'vitest'
+import { pause } from '../../src/waiting/pause.ts'
+import { LOCK_PROGRAMS, type Replica } from '../support/lock-programs.ts'
+import { testFleet } from './fleet.ts'
+
+const STEP_MS = 50
+const LIMIT_MS = 120_000
+
+it.each(Object.entries(LOCK_PROGRAMS))('on memory(), %s', async (_, program) => {
+  const fleet = testFleet()
+  let count = 0
+  const replica = async (): Promise<Replica> => {
+    const id = `replica-${++count}`
+    const backend = fleet.connect(id)
+    const shop = fleet.application(id, { backend })
+    await shop.lock('warm', () => undefined)
+    return { shop, backend, cut: () => fleet.store.faults.disconnect(backend) }
+  }
+  const { leaseMs, failures } = fleet
+  const running = program({ leaseMs, failures, replica, sleep: (ms) => pause(fleet.clock, ms) })
+  const state = { hasEnded: false }
+  void Promise.allSettled([running]).then(() => (state.hasEnded = true))
+  for (let ms = 0; !state.hasEnded && ms < LIMIT_MS; ms += STEP_MS) await fleet.pass(STEP_MS)
+  await fleet.settle(running)
+})
