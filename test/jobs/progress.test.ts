@@ -67,6 +67,37 @@ test('other replicas see how far a run is, and how long the rest takes at its ow
   expect(world.store.memo('jobs.job.report')).not.toContain('progress')
 })
 
+test.each([
+  ['in one jump', 600, 0],
+  ['in a quick loop', 1, 0],
+  ['in a loop of three seconds', 1, 5],
+])('the estimate ignores the rows that a resumed run skips %s', async (_, step, stepMs) => {
+  const { world, record } = await running((replica) => async (run) => {
+    for (let done = 0; done < 600; done += step) {
+      run.progress(done, 1000)
+      if (stepMs > 0) await pause(replica.clock, stepMs)
+    }
+    await counting(1000, 600)(replica)(run)
+  })
+  await world.pass(20_000)
+  const { progress } = await record()
+  expect(progress?.remainingMs).toBe((1000 - progress!.done) * 1000)
+})
+
+test.each([
+  [3n, 10n],
+  ['3', '10'],
+  [3, '10.0'],
+])('progress(%o, %o) is stored as numbers', async (done, total) => {
+  const { world, record } = await running((replica) => (run) => {
+    run.progress(done, total)
+    return replica.work(MINUTE_MS)(run)
+  })
+  await world.pass(5000)
+  expect(await record()).toMatchObject({ progress: { done: 3, total: 10 } })
+  expect(world.failures).toEqual([])
+})
+
 test('a report for every row costs one write in five seconds, and a quick run none', async () => {
   const world = testWorld()
   const { jobs, backend, clock } = world.start('a')
@@ -88,11 +119,12 @@ test('a report for every row costs one write in five seconds, and a quick run no
 test.each([
   [Number.NaN, 10],
   [-1, 10],
-  [1, '10'],
-  [1n, 10],
+  [-1n, 10],
+  ['', 10],
+  [1, '10 rows'],
 ])('progress(%o, %o) is a warning, and the run succeeds', async (done, total) => {
   const { world, record } = await running((replica) => (run) => {
-    for (const _ of [1, 2]) run.progress(done as number, total as number)
+    for (const _ of [1, 2]) run.progress(done, total)
     return replica.work()(run)
   })
   expect(await record()).toMatchObject({ outcome: 'succeeded' })

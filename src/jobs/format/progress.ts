@@ -8,7 +8,7 @@ export interface JobProgress {
   readonly total: number | null
   /** When `done` last changed, in ms since 1970. */
   readonly at: number
-  /** How long the rest will take from `at` on, at the run's pace so far. Null without a total or a pace. */
+  /** How long the rest will take from `at` on, at the run's recent pace. Null without a total or a pace. */
   readonly remainingMs: number | null
 }
 
