@@ -5,6 +5,7 @@ import type { ElectionList } from '../contract/election-list.ts'
 import { leaderJson } from '../contract/leader-json.ts'
 import { createElection } from '../election/election.ts'
 import { isMandateError } from '../errors.ts'
+import { listElection } from '../jobs/format/names.ts'
 import { readable } from '../redaction/error-text.ts'
 import { requestTimeoutOf, silence } from './reading.ts'
 
@@ -42,6 +43,12 @@ export async function surveyOf(
       return { ...empty, ...reported(await backend.listElections({ election: name, signal })) }
     return name === undefined ? empty : { ...empty, ...(await singleElection(backend, name, signal)) }
   } catch (error) {
+    if (
+      name !== undefined &&
+      isMandateError(error, 'FORBIDDEN') &&
+      (await isApplication(backend, name, signal))
+    )
+      return { ...empty, elections: [bareReport(backend, name, 'vacant')] }
     const elections = name === undefined ? [] : [bareReport(backend, name, 'unknown')]
     return { ...empty, elections, outage: silence(error, limitMs, servers) }
   }
@@ -81,6 +88,16 @@ export function reported({ elections, tokenScope, memos = [], hasMore }: Electio
   return { elections: reports, memos, hasMore }
 }
 
+/** An application holds no election under its bare name, so its role need not allow that name. */
+async function isApplication(
+  { memo }: Backend<Guarantee>,
+  name: string,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const list = await memo?.read(listElection(name), { signal }).catch(() => null)
+  return typeof list === 'string'
+}
+
 async function singleElection(
   backend: Backend<Guarantee>,
   name: string,
@@ -89,6 +106,7 @@ async function singleElection(
   const election = createElection({ name, backend, logger: false })
   try {
     const state = await election.current({ signal })
+    if (state.type === 'unknown' && isMandateError(state.cause, 'FORBIDDEN')) throw state.cause
     const leader = state.type === 'led' ? leaderJson(state.leader) : null
     return {
       elections: [{ ...bareReport(backend, name, state.type), leader }],
