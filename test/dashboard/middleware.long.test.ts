@@ -196,6 +196,26 @@ test("a firewall's 403 is named, makes the page ask less often, and is recovered
   await titleOf(page).toMatch(/^All fine/)
 })
 
+test('a plain 403 mentions the login, and offers a reload that leads there', async () => {
+  const { gate, page } = await behind(({ headers }, response) =>
+    headers['sec-fetch-mode'] === 'navigate' ? html(response, 'Log in') : response.writeHead(403).end(),
+  )
+  gate.isClosed = true
+  await page.getByRole('heading', { name: /^Refused .*Your login may have ended/ }).waitFor()
+  await buttonIn(page, 'Reload the page').click()
+  await titleOf(page).toBe('Log in')
+})
+
+test("a redirect to a proxy's error page is no ended login", async () => {
+  const { gate, page } = await behind(({ query }, response) =>
+    query['down'] ? response.writeHead(502).end() : response.redirect(`${PATH}?down=1`),
+  )
+  gate.isClosed = true
+  await page.getByRole('heading', { name: /^No answer .*status 502/ }).waitFor()
+  gate.isClosed = false
+  await titleOf(page).toMatch(/^All fine/)
+})
+
 /** Mounts the route that the manual prints. */
 async function fastifyWith(dashboard: Dashboard, prepare?: (app: FastifyInstance) => PromiseLike<unknown>) {
   const manual = readFileSync(new URL('../../docs/operations/dashboard.md', import.meta.url), 'utf8')

@@ -99,6 +99,18 @@ test.each(['.verdict', 'table'])('no other job moves under a pointer in %s', asy
   expect(await jobs.last('b')).not.toHaveProperty('dismissedAt')
 })
 
+test('new problems move neither the row under the pointer nor the verdict out of view', async () => {
+  const { page, jobs } = await shopWithPage()
+  const pause = buttonIn(page, 'Pause: sync')
+  await pause.hover()
+  const place = await pause.boundingBox()
+  for (const job of ['x', 'y', 'z']) jobs.every(job, 3_600_000, () => Promise.reject(new Error(`no ${job}`)))
+  await titleOf(page).toMatch(/^3 problems/)
+  expect([await pause.boundingBox(), await page.evaluate('scrollY')]).toEqual([place, 0])
+  await page.mouse.move(0, 0)
+  await page.locator('.verdict:not([style])').waitFor()
+})
+
 test('stuck work gets a forced handover, which warns that it keeps running', async () => {
   const { page, backend } = await shopWithPage()
   const election = (id: string) =>

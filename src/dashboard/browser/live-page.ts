@@ -7,6 +7,8 @@ const CHECK_MS = 250
 /** A tab in the background asks rarely, and browsers may delay its timers by a minute. */
 const TIMES = { visible: { pollMs: 2000, currentMs: 7000 }, hidden: { pollMs: 30_000, currentMs: 100_000 } }
 const BACK_OFF_MAX_MS = 30_000
+/** A proxy whose server is down suffers nothing from a request, and the page should return soon after that server. */
+const OUTAGE_BACK_OFF_MAX_MS = 5000
 /** A reload that has not helped is not repeated before this. */
 const RELOAD_PAUSE_MS = 60_000
 
@@ -83,7 +85,8 @@ export class LivePage {
     this.#failure = answer
     this.#failures++
     if (answer.is !== 'refusal') return
-    const backOffMs = Math.min(BACK_OFF_MAX_MS, TIMES.visible.pollMs * 2 ** this.#failures)
+    const maxMs = answer.status < 500 ? BACK_OFF_MAX_MS : OUTAGE_BACK_OFF_MAX_MS
+    const backOffMs = Math.min(maxMs, TIMES.visible.pollMs * 2 ** this.#failures)
     this.#quietUntilMs = Date.now() + Math.max(backOffMs, answer.retryAfterMs)
   }
 
@@ -93,10 +96,16 @@ export class LivePage {
     const old = `This page is ${rough(pageMs)} old.`
     if (failure?.is === 'signed-out')
       return showDoubt('Signed out', 'Your login has ended. Reload the page to sign in.')
+    if (failure?.is === 'redirect') {
+      const detail = `A proxy has answered with a redirect, to its error page or to a login. ${old} It keeps asking.`
+      return showDoubt('No answer', detail, { offersReload: true })
+    }
     if (failure?.is === 'refusal') {
       const again = `It asks again in ${rough(this.#quietUntilMs - Date.now())}.`
-      const detail = `The server has answered with ${describeStatus(failure.status)}. ${old} ${again}`
-      return showDoubt(failure.status < 500 ? 'Refused' : 'No answer', detail)
+      const mayBeLogin = failure.status === 403
+      const login = mayBeLogin ? ' Your login may have ended.' : ''
+      const detail = `The server has answered with ${describeStatus(failure.status)}.${login} ${old} ${again}`
+      return showDoubt(failure.status < 500 ? 'Refused' : 'No answer', detail, { offersReload: mayBeLogin })
     }
     const { currentMs } = TIMES[document.visibilityState]
     // A tab that returns from the background is old without any fault, and has only just asked.

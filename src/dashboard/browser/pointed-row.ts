@@ -2,6 +2,7 @@
  * Keeps the row under the pointer in its place. Problems come first in every list, so a dismissal, or a colleague's, would
  * otherwise slide another job's button under a click that is on its way.
  */
+import { element } from './element.ts'
 
 /** A pointer that rests for longer has probably been left there. */
 const HOLD_MS = 15_000
@@ -38,7 +39,9 @@ export function holdPointedRow(fresh: Document): (() => void) | undefined {
 
   // What lies above the row may have shrunk or grown.
   const { top } = row.getBoundingClientRect()
+  const limitVerdict = section.matches('.verdict') ? undefined : holdVerdict()
   return () => {
+    limitVerdict?.()
     const movedUp = row.isConnected ? top - row.getBoundingClientRect().top : 0
     if (movedUp > 0)
       section.style.marginTop = `${Number.parseFloat(getComputedStyle(section).marginTop) + movedUp}px`
@@ -46,6 +49,20 @@ export function holdPointedRow(fresh: Document): (() => void) | undefined {
     // A short page needs room to scroll.
     section.parentElement?.style.setProperty('min-height', `${scrollY + innerHeight - movedUp}px`)
     scrollBy(0, -movedUp)
+  }
+}
+
+/**
+ * A new problem makes the verdict taller, and scrolling that much to keep the row in place would hide the verdict. So
+ * while it is in view, it keeps its height and scrolls by itself. Only its first line always gets the room that it needs.
+ */
+function holdVerdict(): (() => void) | undefined {
+  const verdict = element('.verdict')
+  const { bottom, height } = verdict.getBoundingClientRect()
+  if (bottom <= 0) return
+  return () => {
+    const heading = element('h1', verdict).offsetHeight + verdict.offsetHeight - verdict.clientHeight
+    Object.assign(verdict.style, { maxHeight: `${Math.max(height, heading)}px`, overflowY: 'auto' })
   }
 }
 

@@ -26,6 +26,8 @@ export function urlWith(changes: Iterable<readonly [string, string | null]> = []
 export type PageAnswer =
   | { readonly is: 'page'; readonly page: Document }
   | { readonly is: 'signed-out' }
+  /** A login or a proxy's error page, on a page whose own token is not in doubt. */
+  | { readonly is: 'redirect' }
   | { readonly is: 'silence' }
   | { readonly is: 'refusal'; readonly status: number; readonly retryAfterMs: number }
 
@@ -37,7 +39,7 @@ export type PageAnswer =
  * background first looks for a redirect.
  */
 export async function askPage(): Promise<PageAnswer> {
-  if (document.hidden && (await isRedirected())) return { is: 'signed-out' }
+  if (document.hidden && (await isRedirected())) return afterRedirect()
   const [request, url] = [new XMLHttpRequest(), urlWith()]
   request.open('GET', url)
   for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value)
@@ -49,17 +51,24 @@ export async function askPage(): Promise<PageAnswer> {
   })
   // A redirect to another origin looks like a failure of the network.
   if (event.type !== 'load')
-    return { is: event.type === 'error' && (await isRedirected()) ? 'signed-out' : 'silence' }
+    return event.type === 'error' && (await isRedirected()) ? afterRedirect() : { is: 'silence' }
 
   const { status, responseURL, responseXML: page } = request
   // A proxy or a login may answer with a page of its own, even with status 200.
   if (status === 200 && page?.querySelector('#dashboard[data-at]')) return { is: 'page', page }
   const isOwnRefusal = request.getResponseHeader('mandate-refusal') !== null
-  if (status === 401 || isOwnRefusal || responseURL !== url) return { is: 'signed-out' }
+  // An error page that a proxy has redirected to is no login.
+  if (responseURL !== url && status < 500) return afterRedirect()
+  if (status === 401 || isOwnRefusal) return { is: 'signed-out' }
   // Some logins send their form with 403, and some redirect only a visitor. Any other 403, as of a firewall, may soon be over.
   if (status === 403 && (page?.querySelector('form') || (await isRedirected()))) return { is: 'signed-out' }
   if (status < 400) return { is: 'silence' }
   return { is: 'refusal', status, retryAfterMs: retryAfterMs(request.getResponseHeader('retry-after')) }
+}
+
+/** A command refuses a token with 401 and never redirects, and a reload would strand the tab on a proxy's error page. */
+function afterRedirect(): PageAnswer {
+  return { is: 'authorization' in headers ? 'redirect' : 'signed-out' }
 }
 
 /** Asks for an icon as a visitor would. That costs no read of the store, and the redirect is not followed. */

@@ -18,13 +18,26 @@ export function show(page: Document): void {
 }
 
 /** The last verdict may have been good, so it must not stay. */
-export function showDoubt(judgement: string, detail: string): void {
+export function showDoubt(judgement: string, detail: string, { offersReload = false } = {}): void {
   element('.verdict').className = 'verdict quiet'
   element('.verdict strong').textContent = judgement
   element('.verdict h1 span').textContent = detail
+  const reload = document.querySelector('.reload')
+  if (!offersReload) reload?.remove()
+  else if (reload === null) element('.verdict h1').after(reloadOffer())
   element('#dashboard').classList.add('stale')
   element('#about').classList.add('doubted')
   showInTab(judgement === 'No answer' ? 'No answer from Mandate' : `${judgement}: Mandate`)
+}
+
+/** The next page has no element with this key, and so removes it. */
+function reloadOffer(): HTMLElement {
+  const offer = Object.assign(document.createElement('p'), { className: 'hint reload' })
+  offer.dataset['key'] = 'reload'
+  const button = Object.assign(document.createElement('button'), { textContent: 'Reload the page' })
+  button.addEventListener('click', () => location.reload())
+  offer.append(button)
+  return offer
 }
 
 /** For a tab in the background, of which only the title and the icon can be seen. */
