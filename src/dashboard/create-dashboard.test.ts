@@ -396,3 +396,51 @@ test.each([
   expect(() => createDashboard(options)).toThrow(refusalOf(option))
   await expect(readStatus(options)).rejects.toThrow(refusalOf(option))
 })
+
+/** A run of `mandate run shop --once-per`, whose leader has this metadata. */
+async function runningCommand(backend: Backend, metadata = {}) {
+  const candidate = { id: 'db-1', metadata }
+  const { token } = await createElection({ name: 'shop', backend, candidate }).campaign()
+  const startedAt = Date.now() - 5 * HOUR_MS
+  const start = { tick: startedAt, replica: 'db-1', token: String(token), startedAt }
+  const to = JSON.stringify(withStart(emptyRecord('shop'), start))
+  await backend.memo?.write('shop', { from: null, to, token }, { signal: new AbortController().signal })
+}
+
+test("a crontab's stuck command has one row and one problem, and forcing it is said to kill it", async () => {
+  const { backend, page } = await shopWith([])
+  await runningCommand(backend, encodeStuckWork({ since: Date.now(), canForce: true, isCommand: true }))
+  const html = await page()
+  expect([titleOf(html), rowsIn(html)]).toEqual(['1 problem: shop has work that does not stop', ['shop']])
+  expect(html).toMatch(/kills the command with SIGKILL.*data-question="The command on db-1 is killed/)
+  expect(html).not.toMatch(/Cancel run|keeps running|still runs/)
+})
+
+describe('while the store cannot be read', () => {
+  async function withOutage() {
+    vi.useFakeTimers({ toFake: ['performance'] })
+    onTestFinished(() => void vi.useRealTimers())
+    const shop = await shopWith([fine('report')])
+    const begin = async (): Promise<void> => {
+      await shop.backend.close()
+      vi.advanceTimersByTime(20_000)
+    }
+    return { ...shop, begin }
+  }
+
+  test('the page keeps what it has last read, and says so', async () => {
+    const { page, begin } = await withOutage()
+    await page()
+    await begin()
+    const html = await page()
+    expect([titleOf(html), rowsIn(html)]).toEqual(['1 problem: cannot read the store', ['report']])
+    expect(html).toMatch(/class="last-known".*What cannot be read is shown as it was/s)
+    expect(await page('name=shop&job=report')).toContain('Recent runs')
+  })
+
+  test('a page that has never read it denies no job', async () => {
+    const { page, begin } = await withOutage()
+    await begin()
+    expect(await page('name=shop&job=report')).toContain('Nothing is known about this job')
+  })
+})

@@ -7,7 +7,7 @@ import { roughDuration } from '../input/duration.ts'
 import { formatName } from '../input/election-name.ts'
 import { FINE, type Health } from '../observability/health-state.ts'
 import type { CrashLoop } from './crash-loop.ts'
-import type { ElectionFailure } from './election-failures.ts'
+import type { ElectionFailure, StuckLeader } from './election-failures.ts'
 import { forgetting, hasJustStopped, whyNotRun, type ListedMember } from './members.ts'
 import { counted, DOCTOR, type Problem, type Remedy } from './problems.ts'
 import { subjectBehind, titleOf, type KnownWork, type Subject } from './subjects.ts'
@@ -88,7 +88,10 @@ function remedyFor({ health, loop }: JudgedElection, canList: boolean): Remedy {
 
 export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs: number): Problem {
   const { election, replica, since } = failure
-  const subject = subjectBehind(election, known)
+  const subject: Subject =
+    failure.kind === 'abandoned' && failure.lock !== undefined
+      ? { kind: 'lock', name: failure.lock, application: failure.application }
+      : subjectBehind(election, known)
   const duration = roughDuration(Math.max(0, nowMs - since))
   const problem = (
     headline: string,
@@ -102,6 +105,7 @@ export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs
   })
   switch (failure.kind) {
     case 'failing':
+    case 'loader':
       return problem(
         'keeps failing',
         `has had failing work on ${replica} for ${duration}: ${failure.error}`,
@@ -113,27 +117,40 @@ export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs
         `has no leader, and the health check of ${replica} has failed for ${duration}: ${failure.error}`,
         'Repair what the health check tests. A candidate takes over as soon as its check passes.',
       )
-    case 'stuck': {
-      const holding =
-        failure.key === undefined
-          ? 'is held by work'
-          : `has a slot that is held by the work of key '${failure.key}'`
-      const remedy = failure.canForce
-        ? `hand over while it still runs, and then restart ${replica} to end it:`
-        : `restart ${replica}.`
-      const described = problem(
-        'has work that does not stop',
-        `${holding} on ${replica}, which was told to stop ${duration} ago`,
-        `No successor starts until it has ended. If it is stuck, ${remedy}`,
-        failure.canForce ? printable(forceCommand(election, failure.token)) : null,
+    case 'abandoned': {
+      const work = failure.key === undefined ? 'work' : `the work of key '${failure.key}'`
+      return problem(
+        'has old work that still runs',
+        `has ${work} that still runs on ${replica}, although its handover was forced ${duration} ago`,
+        `Restart ${replica} to end it. Until then it may run beside its successor, even in the same process, and only fenced writes are safe from it.`,
       )
-      const stuck = failure.canForce
-        ? { ...described, stuck: { election, token: failure.token, replica } }
-        : described
-      if (failure.key === undefined) return stuck
-      return { ...stuck, headline: `${failure.key} of ${subject.name} does not stop` }
+    }
+    case 'stuck': {
+      const { key, token, canForce, isCommand } = failure
+      const holding =
+        key === undefined ? 'is held by work' : `has a slot that is held by the work of key '${key}'`
+      return {
+        ...problem(
+          'has work that does not stop',
+          `${holding} on ${replica}, which was told to stop ${duration} ago`,
+          `No successor starts until it has ended. If it is stuck, ${wayOut(failure)}`,
+          canForce ? printable(forceCommand(election, token)) : null,
+        ),
+        ...(canForce && { stuck: { election, token, replica, isCommand } }),
+        ...(key !== undefined && { headline: `${key} of ${subject.name} does not stop` }),
+      }
     }
   }
+}
+
+function wayOut({ replica, canForce, isCommand }: StuckLeader): string {
+  if (isCommand === true)
+    return canForce
+      ? 'force the handover, which kills the command with SIGKILL:'
+      : `kill the command on ${replica}.`
+  return canForce
+    ? `hand over while it still runs, and then restart ${replica} to end it:`
+    : `restart ${replica}.`
 }
 
 export function crashLoopProblem({ election, leaderships, replica }: CrashLoop): Problem {

@@ -2,11 +2,12 @@
 import { printable } from '../input/control-characters.ts'
 import { roughDuration } from '../input/duration.ts'
 import { quoted } from '../input/shell-command.ts'
-import { jobCommand } from '../jobs/format/names.ts'
+import { jobCommand, jobElection } from '../jobs/format/names.ts'
 import { hasSchedule } from '../jobs/format/record.ts'
 import { standingFailure } from '../jobs/operations/dismissal.ts'
 import { whyNoRetry } from '../jobs/operations/retry.ts'
 import { isWrong } from '../observability/health-state.ts'
+import type { ElectionFailure, StuckLeader } from './election-failures.ts'
 import type { FullList, JobReport, StoredJobs } from './job-reports.ts'
 import type { Problem, Remedy } from './problems.ts'
 
@@ -17,16 +18,39 @@ const JOB_HEADLINES = {
   late: 'is overdue',
   failed: 'failed',
   interrupted: 'was interrupted',
+  cancelled: 'was cancelled',
   missed: 'missed a tick',
   future: 'has a tick in the future',
   refused: 'cannot run',
   unreadable: 'cannot be read',
 }
 
-export function jobProblems({ jobs, fullLists }: StoredJobs, nowMs: number): Problem[] {
+export function jobProblems(
+  { jobs, fullLists }: StoredJobs,
+  nowMs: number,
+  failures: readonly ElectionFailure[],
+): Problem[] {
   const hasSeveralSets = new Set(jobs.flatMap(({ name, isCommand }) => (isCommand ? [] : name))).size > 1
-  const wrong = jobs.filter(({ health }) => isWrong(health))
+  // The advice for a run that hangs is to stop it, which has been tried if it is stuck.
+  const isExplained = (job: JobReport): boolean =>
+    job.health.cause === 'hung' && stuckRunOf(job, failures) !== undefined
+  const wrong = jobs.filter((job) => isWrong(job.health) && !isExplained(job))
   return [...fullLists.map(fullListProblem), ...wrong.map((job) => jobProblem(job, nowMs, hasSeveralSets))]
+}
+
+/** The report that the job's run was told to stop and does not, if there is one. */
+export function stuckRunOf(
+  { name, job, isCommand, outcome }: JobReport,
+  failures: readonly ElectionFailure[],
+): StuckLeader | undefined {
+  if (outcome !== 'running') return undefined
+  const election = isCommand ? name : jobElection(name, job)
+  return failures.filter((each) => each.kind === 'stuck').find((each) => each.election === election)
+}
+
+/** Whether an operator has stopped the latest run of a crontab's command, which is recorded as interrupted. */
+export function isCancelledCommand({ isCommand, outcome, stopReason }: JobReport): boolean {
+  return isCommand && outcome === 'interrupted' && stopReason === 'cancelled'
 }
 
 function jobProblem(report: JobReport, nowMs: number, hasSeveralSets: boolean): Problem {
@@ -36,9 +60,10 @@ function jobProblem(report: JobReport, nowMs: number, hasSeveralSets: boolean): 
   const error = report.refusal?.error ?? report.readFailure ?? standingFailure(report)?.error
   // Jobs are alike only if they get the same advice, apart from the time of their retry.
   const fault = JSON.stringify([name, health.cause, error, report.retryAt === null ? remedy.advice : null])
+  const cause = health.cause === 'interrupted' && isCancelledCommand(report) ? 'cancelled' : health.cause
   return {
     kind: 'job',
-    headline: `${subject} ${JOB_HEADLINES[health.cause ?? 'failed']}`,
+    headline: `${subject} ${JOB_HEADLINES[cause ?? 'failed']}`,
     description: `Job '${job}' ${health.reason}`,
     ...remedy,
     alike: { name, job, fault },

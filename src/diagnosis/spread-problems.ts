@@ -24,6 +24,11 @@ export function spreadProblem({ name, member, health, failingKeys, replicas }: S
         `has ${counted(failingKeys, 'failing key')}`,
         `Fix the cause, or leave the key out of ${member === undefined ? 'setKeys()' : "the spread's keys"}. Keys are retried within 30 s, and count as failing until they have run for a minute.`,
       )
+    case 'failing-loader':
+      return problem(
+        'cannot load its keys',
+        'Until that replica has loaded them, it starts no new key and stops no removed one. Repair the function that loads them, and give its query a time limit. If a call hangs, restart the replica.',
+      )
     case 'no-plan': {
       const noPlan = problem('has no plan', 'Start a replica, unless one is just taking over.')
       if (replicas.length > 0) return noPlan

@@ -18,6 +18,8 @@ export interface ReplicaContext {
   readonly plan: Plan | undefined
   /** Whether `lead()` is ending. Its keys are aborted a little later, one slot at a time. */
   readonly isStopping: boolean
+  /** Aborts at that moment. */
+  readonly stopping: AbortSignal
   /** When `lead()` began to end, by the monotonic clock. */
   readonly stoppingSinceMs: number | undefined
   /** Whether the replica gives up its keys because its health check fails, which is no planned stop. */

@@ -88,6 +88,10 @@ export class Replica implements ReplicaContext {
     return this.#stopping.signal.aborted
   }
 
+  get stopping(): AbortSignal {
+    return this.#stopping.signal
+  }
+
   get isUnhealthy(): boolean {
     return !this.isStopping && this.#membership.isUnhealthy
   }

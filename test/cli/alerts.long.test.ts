@@ -156,7 +156,8 @@ it('stuck work fires with its replica and the remedy', async () => {
       exp_labels: { ...labels, severity: 'critical' },
       exp_annotations: {
         summary: 'The work of election outbox does not stop on web-1',
-        description: 'No successor starts until it has ended. To hand over anyway: restart web-1',
+        description:
+          'It keeps its successor out, or runs beside it after a forced handover. The remedy: restart web-1',
       },
     },
   ])

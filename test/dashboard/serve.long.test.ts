@@ -1,5 +1,6 @@
 /** `/ui` in a real browser, as an operator uses it. */
 import { writeFileSync } from 'node:fs'
+import { get } from 'node:http'
 import { join } from 'node:path'
 import type { Browser, Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest'
@@ -10,6 +11,7 @@ import { Cluster, peerIds } from '../cli/cluster.ts'
 import { Stage, until } from '../cli/processes.ts'
 import { HOUR_MS, storePastJobs } from '../support/past-jobs.ts'
 import { startNginx } from './nginx.ts'
+import { listen } from './shop.ts'
 import { launchBrowser, problemsOf } from '../playground/browser.ts'
 
 const stage = new Stage()
@@ -206,6 +208,55 @@ test('a selection survives a change of the verdict, and every problem has a comm
   expect(await page.locator(':focus').getAttribute('aria-label')).toMatch(
     /^Copy mandate job dismiss shop 'two/,
   )
+})
+
+test("a crontab's run that an operator has cancelled is called so", async () => {
+  const { store, url, page } = await observed('cancelled')
+  const flags = ['--backend', store, '--lease', '30s']
+  const run = stage.start([
+    'run',
+    'backup',
+    ...flags,
+    '--once-per',
+    '1h',
+    '--shell',
+    '--',
+    'echo; exec sleep 600',
+  ])
+  await until(
+    () => run.stdout !== '',
+    'the command',
+    () => run.stderr,
+  )
+  await stage.finish(['resign', 'backup', '--backend', store])
+  await page.goto(`${url}/ui`)
+  await page.getByRole('heading', { name: '1 problem backup was cancelled' }).waitFor()
+  await page.getByRole('row', { name: /^backup .*an operator cancelled it/ }).waitFor()
+})
+
+test("a page with a token outlasts a proxy's redirect to its error page", async () => {
+  const token = 'the-token-behind-a-proxy'
+  writeFileSync(join(stage.folder, token), token)
+  const { url, page } = await observed('redirect', '--http-token-file', token)
+  let isDown = false
+  const proxy = await listen((incoming, response) => {
+    const { url: path = '', headers } = incoming
+    if (path === '/error') response.setHeader('content-type', 'text/html').end('Back soon')
+    else if (isDown) response.writeHead(302, { location: '/error' }).end()
+    else
+      get(url + path, { headers }, (answer) =>
+        answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)),
+      ).on('error', () => response.destroy())
+  })
+  await page.goto(`${proxy}/ui`)
+  await signIn(page, token)
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+  isDown = true
+  await page.getByRole('heading', { name: /^No answer .*redirect/ }).waitFor()
+  await page.getByRole('button', { name: 'Reload the page' }).waitFor()
+  isDown = false
+  await page.getByRole('heading', { name: /^All fine/ }).waitFor()
+  expect(await page.getByRole('button').allInnerTexts()).toEqual(['Sign out'])
 })
 
 test("a proxy's own page is no answer, although its status is 200", async () => {

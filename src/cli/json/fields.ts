@@ -86,6 +86,7 @@ const failure = {
   token: true,
   canForce: true,
   key: true,
+  lock: true,
 } satisfies FieldsOf<ElectionFailure>
 
 const spread = {

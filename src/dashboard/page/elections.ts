@@ -5,7 +5,7 @@ import { formatName } from '../../input/election-name.ts'
 import { isWrong } from '../../observability/health-state.ts'
 import type { ObservedLeadership } from '../leader-history.ts'
 import type { Overview } from '../overview.ts'
-import { electionButton } from './buttons.ts'
+import { abandonedIn, electionButton } from './buttons.ts'
 import { badge, label, relative, someOf, user, wholeDuration, type State } from './cells.ts'
 import { markup, type Markup } from './markup.ts'
 import { table, type Cell } from './table.ts'
@@ -16,9 +16,12 @@ const HOUR_MS = 3_600_000
 const UNCONFIRMED = { leader: null, lastReason: 'no quorum confirms a leader' }
 
 export function electionTables(overview: Overview, view: View): Markup {
-  const { Loop = [], Election = [] } = Object.groupBy(overview.elections, ({ loop }) =>
-    loop ? 'Loop' : 'Election',
+  // While a crontab's command runs, it has its row among the jobs.
+  const commands = overview.jobs.filter(({ isCommand, outcome }) => isCommand && outcome === 'running')
+  const elections = overview.elections.filter(
+    ({ name, leader }) => !commands.some((each) => each.name === name && each.token === leader?.token),
   )
+  const { Loop = [], Election = [] } = Object.groupBy(elections, ({ loop }) => (loop ? 'Loop' : 'Election'))
   return markup`${electionTable('Loop', Loop, overview, view)}${electionTable('Election', Election, overview, view)}`
 }
 
@@ -66,7 +69,8 @@ function electionTable(
       Mode: ({ exclusivity }) => exclusivity,
       Standbys: ({ waiting }) => someOf(waiting.map(({ id }) => id)),
       Details: (election) => {
-        const stoppedAt = stopTimeOf(election)
+        const [stoppedAt, old] = [stopTimeOf(election), abandonedIn(election.name, overview)]
+        if (old !== undefined) return user(`earlier work still runs on ${old}`)
         return stoppedAt === undefined
           ? user(detailsOf(election))
           : markup`stopped ${relative(stoppedAt, at)}`

@@ -5,6 +5,7 @@ import { startHttp } from '../../cli/http/start-http.ts'
 import { LeaderHistory } from '../leader-history.ts'
 import type { ObservedElection } from '../leader-history.ts'
 import { dashboardPage } from './page.ts'
+import type { View } from './view.ts'
 
 const view = { query: new URLSearchParams(), heading: '' }
 const nothing = overviewOf()
@@ -151,4 +152,20 @@ test('if a token is set, the page is served only to requests that carry it', asy
   const answer = await fetch(page, { headers: { authorization: 'Bearer secret' } })
   expect(answer.status).toBe(200)
   expect(answer.headers.get('content-type')).toBe('text/html; charset=utf-8')
+})
+
+test('an outage does not make an election of the name that was asked about, unless it is known to be one', () => {
+  const outage = { name: 'slow', elections: [electionReport('slow', { state: 'unknown' })], outage: 'down' }
+  expect(dashboardPage(overviewOf(outage), view).body).not.toContain('Elections')
+  expect(dashboardPage(overviewOf({ ...outage, isElection: true }), view).body).toContain('Elections')
+})
+
+test('commands come with what a fresh shell needs, unless they have the flags of the store', () => {
+  const hintOn = (more: Partial<View>) =>
+    /Commands need.*?<\/p>/.exec(
+      dashboardPage(overviewOf({ readFailure: 'down' }), { ...view, ...more }).body,
+    )?.[0]
+  expect(hintOn({ prefix: 'ops.mandate' })).toMatch(/MANDATE_BACKEND.*prefix=ops\.mandate/)
+  expect(hintOn({ store: { name: 'redis://db', flags: [] } })).toContain('MANDATE_BACKEND')
+  expect(hintOn({ store: { name: 'redis://db', flags: ['--backend', 'redis://db'] } })).toBeUndefined()
 })

@@ -4,9 +4,10 @@ import type { Problem } from '../../diagnosis/problems.ts'
 import { printable } from '../../input/control-characters.ts'
 import type { Answer } from '../answer.ts'
 import { assetUrl } from '../assets.ts'
+import { withLastKnown } from '../last-known.ts'
 import type { Overview, Probes } from '../overview.ts'
 import { pageUrl } from '../page-url.ts'
-import { exactTime, user } from './cells.ts'
+import { exactTime, user, wholeDuration } from './cells.ts'
 import { electionTables, leadershipTable } from './elections.ts'
 import { jobPage, jobTable } from './jobs.ts'
 import { lockTable } from './locks.ts'
@@ -40,12 +41,13 @@ export function dashboardPage(overview: Overview, view: View): Answer {
   const ageMs = overview.ageMs === Infinity ? 0 : Math.ceil(overview.ageMs ?? 0)
   const isChosen = (each?: JobReport | Problem['alike']): boolean =>
     each?.job === query.get('job') && each.name === query.get('name')
+  const shown = withLastKnown(overview)
   const [listed, content] = query.has('job')
     ? [
         problems.filter(({ kind, alike }) => kind === 'backend' || isChosen(alike)),
-        oneJob(overview.jobs.find(isChosen), at, view),
+        oneJob(shown.jobs.find(isChosen), shown, view),
       ]
-    : [problems, everything(overview, view)]
+    : [problems, everything(shown, view)]
   const { text: body } = frame(
     printable(`${judgement}: ${detail}`),
     view,
@@ -54,21 +56,31 @@ export function dashboardPage(overview: Overview, view: View): Answer {
     markup`<header><b>Mandate</b><div id="about"><p>${user(heading)} <span class="store">${user(store?.name ?? name ?? '')}</span></p>${probes === undefined ? '' : probesOf(probes)}</div>
 <button id="sign-out" hidden>Sign out</button></header>
 <p id="not-live">This page is from ${exactTime(at)}. Its script has not loaded, so it may be out of date.</p>
-<main id="dashboard" data-at="${at}" class="${overview.staleMs === undefined ? '' : 'stale'}" data-age="${ageMs}" data-waited="${overview.waitedMs ?? 0}"><section data-key="verdict" class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>${problemList(listed, overview, view)}</section>${content}</main>
+<main id="dashboard" data-at="${at}" class="${ageClassOf(overview)}" data-age="${ageMs}" data-waited="${overview.waitedMs ?? 0}"><section data-key="verdict" class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>${problemList(listed, overview, view)}${lastKnownHint(overview)}</section>${content}</main>
 <p id="notice" role="status"></p>${DIALOG}`,
   )
   return { status: 200, headers, contentType: HTML, body, mayCompress: true }
 }
 
+function ageClassOf({ staleMs, lastKnown }: Overview): string {
+  if (staleMs !== undefined) return 'stale'
+  return lastKnown === undefined ? '' : 'last-known'
+}
+
+function lastKnownHint({ lastKnown }: Overview): Markup {
+  if (lastKnown === undefined) return markup``
+  return markup`<p class="hint" data-key="last-known">What cannot be read is shown as it was ${wholeDuration(lastKnown.ageMs)} ago.</p>`
+}
+
 function everything(overview: Overview, view: View): Markup {
-  const { jobs, spreads, elections, locks, cluster, at } = overview
+  const { jobs, spreads, elections, locks, cluster } = overview
   const { query } = view
   const filter =
     jobs.length + spreads.length + elections.length + locks.length === 0 && !query.has('q')
       ? ''
       : markup`<form id="filter" data-key="filter" role="search"><input name="q" type="search" value="${printable(filterIn(query))}" maxlength="${FILTER_LENGTH_MAX}" autocomplete="off" placeholder="Filter by name, status, replica or error" aria-label="Filter">${otherParameters(query)}</form>`
   const tables = [
-    jobTable(jobs, at, view),
+    jobTable(overview, view),
     spreadTable(spreads, query),
     electionTables(overview, view),
     lockTable(overview, view),
@@ -85,8 +97,8 @@ function otherParameters(query: URLSearchParams): readonly Markup[] {
   )
 }
 
-function oneJob(report: JobReport | undefined, at: number, view: View): Markup {
-  return markup`<p class="back" data-key="back"><a href="${pageUrl(view.query, { name: null, job: null })}">All jobs</a></p>${jobPage(report, at, view)}`
+function oneJob(report: JobReport | undefined, overview: Overview, view: View): Markup {
+  return markup`<p class="back" data-key="back"><a href="${pageUrl(view.query, { name: null, job: null })}">All jobs</a></p>${jobPage(report, overview, view)}`
 }
 
 /** Asks for the token of a command. The script sends it, and then shows the dashboard. */

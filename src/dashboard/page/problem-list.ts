@@ -33,12 +33,18 @@ export function problemList(problems: readonly Problem[], overview: Overview, vi
     hidden === 0
       ? ''
       : markup`<details><summary>and ${hidden} more</summary><ul>${items.slice(OPEN_MAX)}</ul>${rest}</details>`
-  const needsStore =
-    view.store === undefined && items.some(({ text }) => text.includes('<span class="command">'))
-  const hint = needsStore
-    ? markup`<p class="hint">Commands need this store's URL in <code>MANDATE_BACKEND</code>.</p>`
-    : ''
+  const hint = items.some(({ text }) => text.includes('<span class="command">')) ? storeHint(view) : ''
   return markup`<ul>${items.slice(0, OPEN_MAX)}</ul>${more}${hint}`
+}
+
+/** What a fresh shell needs besides the command, unless that has the flags of the store. */
+function storeHint({ store, prefix }: View): Markup {
+  if (store !== undefined && store.flags.length > 0) return markup``
+  const withPrefix =
+    prefix === undefined
+      ? markup`, with its prefix if it has one`
+      : markup`, with <code>prefix=${encodeURIComponent(prefix)}</code> in its query`
+  return markup`<p class="hint">Commands need this store's URL in <code>MANDATE_BACKEND</code>${withPrefix}.</p>`
 }
 
 function problemItem(given: Problem, others: readonly Problem[], overview: Overview, view: View): Markup {

@@ -45,9 +45,7 @@ export function spreadTable(spreads: readonly SpreadReport[], query: URLSearchPa
 }
 
 function stuckWorkOf({ spread, replica }: Share) {
-  return (spread.stuck ?? []).flatMap((work) =>
-    work.kind === 'stuck' && work.replica === replica?.id ? work : [],
-  )
+  return (spread.stuck ?? []).filter((work) => work.replica === replica?.id)
 }
 
 function troubledKeys(share: Share): readonly string[] {

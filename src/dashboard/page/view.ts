@@ -11,6 +11,8 @@ export interface View {
   /** Only the commands of the CLI have this and the probes. */
   readonly store?: NamedStore | undefined
   readonly probes?: Probes
+  /** The `prefix` of a mounted page's database, which commands need too. */
+  readonly prefix?: string | undefined
 }
 
 export interface NamedStore {

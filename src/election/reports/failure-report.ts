@@ -1,28 +1,48 @@
 /**
- * How a replica tells other processes that its leader work keeps failing, or that nobody leads while its health check
- * fails. It campaigns in the side election
+ * How a replica tells other processes of trouble that the election itself does not show. It campaigns in the side election
  * `NAME.failure-report` with the error in its metadata, so the report disappears with the replica and needs no cleanup.
  * If several replicas fail, one reports and the others wait behind it. The metadata is a stored format.
  * Like any election, it shows in `listElections()`, and uses up a token on `memory()`.
  */
 import type { Backend, Guarantee, Metadata } from '../../contract/backend.ts'
 import { failureElectionName } from '../../contract/failure-names.ts'
+import { lockIn, lockMetadata } from '../../contract/lock-names.ts'
 import { errorInMetadata, hideMetadataSecrets } from '../../redaction/stored-error.ts'
 import { createElection, type Election } from '../election.ts'
 import type { LeaderOf } from '../observe/leader.ts'
+import { storedKey } from './stuck-report.ts'
 
 export { failureElectionName } from '../../contract/failure-names.ts'
 
+/** Fewer failures in a row are normal while a connection is being reopened. */
+export const FAILURES_MIN = 3
 const ERROR_LENGTH_MAX = 300
+/** Tells the kinds apart that are stored as failing work, which is how a reader that does not know them shows them. */
+const KIND = 'mandate.kind'
+const KEY = 'mandate.key'
 
-export interface FailureReport {
-  /** Whether the work keeps failing, or the health check. */
-  readonly kind: 'failing' | 'unhealthy'
+/** What names some work besides its election. */
+export interface WorkNames {
+  /** The key, if the work belongs to a spread. */
+  readonly key?: string | undefined
+  /** These two are present if the work has held a lock. */
+  readonly lock?: string | undefined
+  readonly application?: string | undefined
+}
+
+export interface FailureReport extends WorkNames {
+  /**
+   * - `failing`: the work keeps failing.
+   * - `unhealthy`: nobody leads, and the replica's health check fails.
+   * - `loader`: the function that loads the keys of a spread keeps failing, or hangs.
+   * - `abandoned`: the work still runs after a forced handover.
+   */
+  readonly kind: 'failing' | 'unhealthy' | 'loader' | 'abandoned'
   /** The candidate id of the replica. */
   readonly replica: string
   /** Its latest error, without secrets. */
   readonly error: string
-  /** When the first of its failures in a row happened, in ms since 1970 by its own clock. */
+  /** When the first of its failures in a row happened, or the forced handover, in ms since 1970 by its own clock. */
   readonly since: number
 }
 
@@ -31,7 +51,23 @@ export function encodeFailureReport(
   since: number,
   kind: FailureReport['kind'] = 'failing',
 ): Metadata {
-  return { [`${kind}Since`]: String(Math.round(since)), error: errorInMetadata(error, ERROR_LENGTH_MAX) }
+  return {
+    [kind === 'unhealthy' ? 'unhealthySince' : 'failingSince']: String(Math.round(since)),
+    error: errorInMetadata(error, ERROR_LENGTH_MAX),
+    ...(isStoredAsFailing(kind) && { [KIND]: kind }),
+  }
+}
+
+export function encodeAbandonedWork(since: number, { key, lock, application }: WorkNames): Metadata {
+  return {
+    ...encodeFailureReport('the work still runs after a forced handover', since, 'abandoned'),
+    ...(key !== undefined && { [KEY]: storedKey(key) }),
+    ...(lock !== undefined && application !== undefined && lockMetadata('', { application, lock })),
+  }
+}
+
+function isStoredAsFailing(kind: string | undefined): kind is 'loader' | 'abandoned' {
+  return kind === 'loader' || kind === 'abandoned'
 }
 
 /** The report in a side election's leader, for example from a listing. Undefined if the leader is no reporter. */
@@ -39,10 +75,18 @@ export function failureReportOf(leader: {
   readonly id: string
   readonly metadata: Metadata
 }): FailureReport | undefined {
-  const kind = 'unhealthySince' in leader.metadata ? 'unhealthy' : 'failing'
-  const { [`${kind}Since`]: since = '', error } = leader.metadata
+  const { id: replica, metadata } = leader
+  const stored = 'unhealthySince' in metadata ? 'unhealthy' : 'failing'
+  const { [`${stored}Since`]: since = '', [KIND]: kind, [KEY]: key, error } = metadata
   if (error === undefined || !/^\d{1,15}$/.test(since)) return undefined
-  return { kind, replica: leader.id, error: hideMetadataSecrets(error), since: Number(since) }
+  return {
+    kind: isStoredAsFailing(kind) ? kind : stored,
+    replica,
+    error: hideMetadataSecrets(error),
+    since: Number(since),
+    ...(key !== undefined && { key }),
+    ...lockIn('', metadata),
+  }
 }
 
 /**

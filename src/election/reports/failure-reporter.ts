@@ -4,14 +4,15 @@ import type { Clock, Timer } from '../../seams/clock.ts'
 import { linkSignals } from '../../waiting/abort.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { createElection } from '../election.ts'
-import { encodeFailureReport } from './failure-report.ts'
+import { reportIfAbandoned } from './abandoned-work.ts'
+import { encodeFailureReport, FAILURES_MIN } from './failure-report.ts'
 import type { HealthWatch } from '../health/health.ts'
 import type { WorkListener } from '../work/lead.ts'
+import type { RunGroup } from '../work/run-group.ts'
+import { ReportBoard } from './report-board.ts'
 import { publishReport, type Reporter } from './report-publisher.ts'
 import { STABLE_AFTER_MS } from '../work/work-retries.ts'
 
-/** Fewer failures in a row are normal while a connection is being reopened. */
-const FAILURES_MIN = 3
 /** A replica is often unhealthy while it starts, and an election is vacant during a handover. Both pass within this time. */
 const SETTLE_MS = 3000
 
@@ -31,22 +32,27 @@ export function failureReporterOf(reporter: Reporter): WorkListener {
 export class FailureReporter implements WorkListener {
   readonly #reporter: Reporter
   readonly #clock: Clock
+  readonly #board: ReportBoard
   #streak: Streak | undefined
   #startedAtMs = 0
   #recovery: Timer | undefined
   #isClosed = false
   #watching: Promise<unknown> | undefined
-  #publishing: Promise<void> | undefined
 
   constructor(reporter: Reporter) {
     this.#reporter = reporter
     this.#clock = reporter.backend.env.clock
+    this.#board = new ReportBoard(reporter)
   }
 
   started(): void {
     this.#startedAtMs = this.#clock.monotonicMs()
     if (this.#streak !== undefined)
       this.#recovery = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
+  }
+
+  released(runs: RunGroup): void {
+    reportIfAbandoned(this.#board, runs)
   }
 
   succeeded(): void {
@@ -87,7 +93,7 @@ export class FailureReporter implements WorkListener {
   async close(): Promise<void> {
     this.#isClosed = true
     this.#clear()
-    await Promise.all([this.#watching, this.#publishing])
+    await Promise.all([this.#watching, this.#board.close()])
   }
 
   #count(error: unknown, failures: number): void {
@@ -97,7 +103,7 @@ export class FailureReporter implements WorkListener {
     streak.failures += failures
     streak.metadata = encodeFailureReport(error, streak.since)
     if (!isPublished && streak.failures >= FAILURES_MIN)
-      this.#publishing = this.#publish(streak, this.#publishing)
+      this.#board.post(() => streak.metadata, streak.over.signal)
   }
 
   #clear(): void {
@@ -134,12 +140,6 @@ export class FailureReporter implements WorkListener {
       timer?.cancel()
       await election.close()
     }
-  }
-
-  async #publish(streak: Streak, earlier: Promise<void> | undefined): Promise<void> {
-    // A session can have only one candidacy in an election.
-    await earlier
-    await publishReport(this.#reporter, () => streak.metadata, streak.over.signal)
   }
 
   async #reportWhileVacant(report: () => Metadata, signal: AbortSignal): Promise<void> {

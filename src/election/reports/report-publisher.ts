@@ -66,7 +66,7 @@ async function leadSideElection(
     const { signal, unlink } = linkSignals([over, leadership.signal])
     while (!signal.aborted) {
       const metadata = report()
-      if (proclaim && metadata['error'] !== published['error']) {
+      if (proclaim && JSON.stringify(metadata) !== JSON.stringify(published)) {
         const answer = await leadership.proclaim(metadata, { signal }).catch(() => 'unknown')
         if (answer === 'done') published = metadata
       }

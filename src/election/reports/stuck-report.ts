@@ -9,6 +9,7 @@ import { mandateCommand, withFlags } from '../../input/shell-command.ts'
 const SINCE = 'mandate.stuckSince'
 const REMEDY = 'mandate.stuckRemedy'
 const KEY = 'mandate.stuckKey'
+const IS_COMMAND = 'mandate.stuckCommand'
 const ASKED = 'mandate.stoppingSince'
 const KEY_LENGTH_MAX = 100
 
@@ -19,19 +20,23 @@ export interface StuckWork {
   readonly canForce: boolean
   /** The key, if the work belongs to a spread. */
   readonly key?: string | undefined
+  /** Whether the work is the command of `mandate run`, which a forced handover kills. Other work keeps running. */
+  readonly isCommand?: boolean | undefined
 }
 
-export function encodeStuckWork({ since, canForce, key }: StuckWork): Metadata {
-  // Some stores refuse control characters, or half of a surrogate pair.
-  const shown =
-    key &&
-    printable(key)
-      .slice(0, KEY_LENGTH_MAX)
-      .replaceAll(/\p{Surrogate}/gu, '')
+/** Some stores refuse control characters, or half of a surrogate pair. */
+export function storedKey(key: string): string {
+  return printable(key)
+    .slice(0, KEY_LENGTH_MAX)
+    .replaceAll(/\p{Surrogate}/gu, '')
+}
+
+export function encodeStuckWork({ since, canForce, key, isCommand }: StuckWork): Metadata {
   return {
     [SINCE]: String(Math.round(since)),
     [REMEDY]: canForce ? 'force' : 'restart',
-    ...(shown !== undefined && { [KEY]: shown }),
+    ...(key !== undefined && { [KEY]: storedKey(key) }),
+    ...(isCommand === true && { [IS_COMMAND]: 'true' }),
   }
 }
 
@@ -40,8 +45,20 @@ export function stuckWorkOf({
   [SINCE]: since = '',
   [REMEDY]: remedy,
   [KEY]: key,
+  [IS_COMMAND]: isCommand,
 }: Metadata): StuckWork | undefined {
-  return /^\d{1,15}$/.test(since) ? { since: Number(since), canForce: remedy === 'force', key } : undefined
+  if (!/^\d{1,15}$/.test(since)) return undefined
+  return {
+    since: Number(since),
+    canForce: remedy === 'force',
+    key,
+    ...(isCommand === 'true' && { isCommand: true }),
+  }
+}
+
+/** The metadata of a lock's holder that was told to stop at `since`, and is not stuck yet. */
+export function encodeStopping(since: number): Metadata {
+  return { [ASKED]: String(Math.round(since)) }
 }
 
 /** When the work was told to stop, in ms since 1970. A lock's holder says so at once, and other leaders when it is stuck. */

@@ -1,4 +1,6 @@
 /** The processes of one incident: its replicas, and the readers whose verdicts must agree with what really happens. */
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, vi } from 'vitest'
 import { Mandate, Stage, until } from '../../cli/processes.ts'
@@ -107,6 +109,8 @@ export class Scene {
   readonly #stage = new Stage()
   readonly #replicas = new Stage()
   readonly #started: Mandate[] = []
+  /** The pages of the candidates, by their id. Such a process adds what it knows of its own election to a reading. */
+  readonly #ownPages = new Map<string, () => Promise<string>>()
   observer: Observer
   readonly #wholeStore: Observer | undefined
   readonly #application: ReadingApplication
@@ -148,19 +152,24 @@ export class Scene {
       'the address',
       () => app.stderr,
     )
-    const url = `${app.stdout.trim()}/admin/mandate`
-    const headers = { cookie: 'user=ada', 'x-requested-with': 'test' }
-    const page = async (): Promise<string> => (await fetch(url, { headers })).text()
-    return {
-      shows: (verdict: string) => eventually(async () => expect(await page()).toContain(`<title>${verdict}`)),
-      press: (label: string) =>
-        eventually(async () => {
-          const [, query = ''] =
-            new RegExp(`data-key="([^"]*)" aria-label="${label}:`).exec(await page()) ?? []
-          const answer = await fetch(`${url}?${textOf(query)}`, { method: 'POST', headers })
-          expect(answer.status, await answer.text()).toBe(200)
-        }),
-    }
+    return operatorAt(`${app.stdout.trim()}/admin/mandate`, { cookie: 'user=ada' })
+  }
+
+  /** Starts `mandate run` for this name. Its own `/ui` is one of the readers from now on. */
+  async runWithPage(id: string, ...command: string[]) {
+    const [token, file] = ['the-token-of-the-operator', join(this.folder, 'token')]
+    writeFileSync(file, token)
+    const flags = ['--lease', `${LEASE_MS}ms`, '--http', '127.0.0.1:0', '--http-operator-token-file', file]
+    const run = this.mandate('run', this.name, '--id', id, ...flags, '--', ...command)
+    const url = (): string | undefined => /answering on (http:[/\d.:]+)/.exec(run.stderr)?.[1]
+    await until(
+      () => url() !== undefined,
+      'the address',
+      () => run.stderr,
+    )
+    const operator = operatorAt(`${url()}/ui`, { authorization: `Bearer ${token}` })
+    this.#ownPages.set(id, operator.page)
+    return { run, ...operator }
   }
 
   /** The new one knows only what is in the store. */
@@ -227,6 +236,7 @@ export class Scene {
       const verdicts = new Map(Object.entries(ofApplication))
       for (const [reader, observer] of Object.entries(observers))
         if (observer !== undefined) verdicts.set(reader, problemsOn(await observer.get('/ui'), name))
+      for (const [id, page] of this.#ownPages) verdicts.set(id, problemsOn(await page(), name))
       for (const [reader, verdict] of verdicts)
         expect(verdict.map(withoutDurations), reader).toEqual(sentences.map(withoutDurations))
     })
@@ -239,6 +249,23 @@ export class Scene {
 
   async close(): Promise<void> {
     await Promise.all([this.#stage.close(), this.#replicas.close()])
+  }
+}
+
+/** What an operator with this login can do on a dashboard. */
+function operatorAt(url: string, login: Readonly<Record<string, string>>) {
+  const headers = { ...login, 'x-requested-with': 'test' }
+  const page = async (): Promise<string> => (await fetch(url, { headers })).text()
+  return {
+    page,
+    shows: (verdict: string) => eventually(async () => expect(await page()).toContain(`<title>${verdict}`)),
+    press: (label: string, subject = '') =>
+      eventually(async () => {
+        const button = new RegExp(`data-key="([^"]*)" aria-label="${label}: ${subject}`)
+        const [, query = ''] = button.exec(await page()) ?? []
+        const answer = await fetch(`${url}?${textOf(query)}`, { method: 'POST', headers })
+        expect(answer.status, await answer.text()).toBe(200)
+      }),
   }
 }
 
@@ -291,6 +318,7 @@ function signsIn(metrics: string, name: string): string[] {
       /^mandate_(job|spread|election)_(?:health|state)\{.*state="(\w+)"/.exec(line) ?? []
     if (state !== undefined) return state === 'fine' || state === 'led' ? [] : `${kind} ${state}`
     if (line.startsWith('mandate_election_crash_looping')) return 'crash loop'
+    if (line.startsWith('mandate_election_work_stuck')) return 'work stuck'
     const [, replica, error] =
       /^mandate_election_work_failing\{.*replica="(.*)",error="(.*)"/.exec(line) ?? []
     return replica === undefined ? [] : `work failing on ${replica}: ${error}`

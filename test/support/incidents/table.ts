@@ -1,10 +1,10 @@
 /**
  * The table of incidents, which runs on every backend that processes can share. Each row brings about a known truth
- * with real replicas, and checks again after the repair. `status --check`, `readStatus()`, the mounted dashboard and the
- * observers must all report the same problems, and the metrics must show their signs.
+ * with real replicas, and checks again after the repair. `status --check`, `readStatus()`, the mounted dashboard, the
+ * observers and a leader's own page must all report the same problems, and the metrics must show their signs.
  */
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
-import { Stage } from '../../cli/processes.ts'
+import { Stage, until } from '../../cli/processes.ts'
 import type { Mandate } from '../../cli/processes.ts'
 import { eventually, FINE, Observer, ReadingApplication, Scene } from './scene.ts'
 import type { IncidentStore, Row } from './scene.ts'
@@ -113,6 +113,25 @@ const ROWS: readonly Row[] = [
       })
       await kill(replica)
       scene.replica('billing-2', ['election'])
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'deaf',
+    "a command does not stop, which its leader's own page shows too",
+    async (scene) => {
+      const script = `trap '' TERM; echo $$; exec sleep 600`
+      const { run, page, press } = await scene.runWithPage('deaf-1', 'sh', '-c', script)
+      await until(
+        () => run.stdout.includes('\n'),
+        'the command',
+        () => run.stderr,
+      )
+      await press('Resign', 'deaf')
+      await scene.expect({ problems: [/^Election 'deaf' is held by work on deaf-1/], signs: ['work stuck'] })
+      expect(await page()).toMatch(/kills the command with SIGKILL|kill the command on deaf-1/)
+      expect(await page()).not.toContain('Resign: deaf')
+      process.kill(Number(run.stdout), 'SIGKILL')
       await scene.expect(FINE)
     },
   ],

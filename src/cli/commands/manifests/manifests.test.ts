@@ -125,7 +125,7 @@ describe('the objects', () => {
       'billing.loop.relay.failure-report',
       'billing.failure-report',
     ])
-    const ofSpread = ['plan', 'seat.0', 'seat.255', 'slot.0', 'slot.255'].map(
+    const ofSpread = ['plan', 'plan.failure-report', 'seat.0', 'seat.255', 'slot.0', 'slot.255'].map(
       (part) => `billing.keys.tenants.spread.${part}`,
     )
     expect(rulesOf({ spreads: 'tenants' })?.resourceNames).toEqual(expect.arrayContaining(ofSpread))

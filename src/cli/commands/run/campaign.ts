@@ -190,7 +190,7 @@ export class Campaign {
       const msg = `the warden ${end.reason}; its command was killed`
       log.event({ event: 'guard', level: 'error', token, reason: 'guard-lost', msg })
     }
-    await once?.end(end)
+    await once?.end(end, { isCancelled: this.#handover.wasRequested })
     const resigningAtMs = performance.now()
     await this.#resign(leadership, end)
     this.#resignMs = performance.now() - resigningAtMs

@@ -47,6 +47,11 @@ export class Handover {
     return this.#cause
   }
 
+  /** Whether the cause is an operator's request, and not a drain. */
+  get wasRequested(): boolean {
+    return this.#request !== undefined
+  }
+
   /** Aborts once there is a `cause`. */
   get due(): AbortSignal {
     return this.#due.signal
