@@ -3,6 +3,7 @@ import { render, type ComponentChild } from 'preact'
 import { readRecording } from '../simulator/history/recording.ts'
 import { decodeRun } from '../simulator/plan/run-link.ts'
 import { App } from './page/app.tsx'
+import { Header } from './page/header.tsx'
 import { focusStage } from './page/keys.ts'
 import { RecordingPage } from './page/recording.tsx'
 import { stories } from './page/stories.ts'
@@ -113,12 +114,24 @@ function onFile(file: File): void {
   void openRecording(file)
 }
 
-addEventListener('dragover', (event) => event.preventDefault())
-addEventListener('drop', (event) => {
-  event.preventDefault()
-  const file = event.dataTransfer?.files[0]
-  if (file !== undefined) onFile(file)
-})
-// Unlike `hashchange`, this also comes for a link to the present address.
-addEventListener('popstate', () => void open())
-void open()
+function start(): void {
+  addEventListener('dragover', (event) => event.preventDefault())
+  addEventListener('drop', (event) => {
+    event.preventDefault()
+    const file = event.dataTransfer?.files[0]
+    if (file !== undefined) onFile(file)
+  })
+  // Unlike `hashchange`, this also comes for a link to the present address.
+  addEventListener('popstate', () => void open())
+  void open()
+}
+
+// Without this method the engines throw in the middle of a run, which would look like a crashed peer.
+// It is the newest feature that they use, so a browser that has it has the others too.
+if ('getOrInsertComputed' in Map.prototype) start()
+else {
+  page = (problem) => <Header problem={problem} />
+  draw(
+    'This browser is too old for the playground, which needs Chrome 145, Firefox 144 or another browser as recent.',
+  )
+}

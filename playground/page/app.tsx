@@ -39,7 +39,7 @@ export function App({ player, problem, onPlayer, onFile }: AppProps) {
   }
   return (
     <>
-      <Header problem={problem}>
+      <Header problem={problem} onLeave={() => putInAddress(player)}>
         <Share player={player} />
       </Header>
       <main>
@@ -87,15 +87,20 @@ function Stage({ player }: Pick<AppProps, 'player'>) {
   )
 }
 
+/** Makes the address name this moment, for a shared link and for the browser's Back. */
+async function putInAddress(player: Player): Promise<void> {
+  const { scenario, nowMs, chapter, speed } = player
+  const link =
+    chapter === null
+      ? `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`
+      : `#story=${chapter.story.id}&at=${Math.ceil(nowMs)}`
+  history.replaceState(history.state, '', speed === null ? link : `${link}&speed=${speed.toPrecision(3)}`)
+}
+
 function Share({ player }: { readonly player: Player }) {
   const [result, setResult] = useState<string | null>(null)
   const share = async (): Promise<void> => {
-    const { scenario, nowMs, chapter, speed } = player
-    const link =
-      chapter === null
-        ? `#run=${await encodeRun({ ...scenario, atMs: nowMs })}`
-        : `#story=${chapter.story.id}&at=${Math.ceil(nowMs)}`
-    history.replaceState(history.state, '', speed === null ? link : `${link}&speed=${speed.toPrecision(3)}`)
+    await putInAddress(player)
     try {
       await navigator.clipboard.writeText(location.href)
       setResult('Link copied')

@@ -86,6 +86,9 @@ export function StoryList({ current }: { readonly current: string | undefined })
           </li>
         ))}
       </ol>
+      <a class="free" href="#">
+        Start a run without a story
+      </a>
     </nav>
   )
 }

@@ -62,6 +62,12 @@ export function LaneView({ lane, player, tool }: LaneProps) {
           in line: <b>{lineOf(run)}</b>.
         </p>
       )}
+      {peers.some(({ round }) => /^ballot \d{5}/.test(round)) && (
+        <p class="roles">
+          A peer stores only a ceiling for its ballots, in steps of 65,536. After a crash it goes on above
+          that ceiling, so ballots jump.
+        </p>
+      )}
       <TimeLine
         peers={peers.map(({ id }) => id)}
         spans={history.spans
