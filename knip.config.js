@@ -5,7 +5,7 @@ export default {
     ...entries.map(({ source }) => source),
     'src/cli/main.ts',
     '{src,simulator}/**/*.worker.ts',
-    'scripts/{verify,fix,servers,generate,api-names,smoke}.mjs',
+    'scripts/{verify,fix,servers,generate,smoke}.mjs',
     'scripts/mutate/{judge,vitest.config}.mjs',
     'simulator/mutants/{trial,loader,vitest.config}.ts',
     'bench/*/*.{mjs,ts}',

@@ -40,6 +40,7 @@ function pagesOf(root) {
     'CONTRIBUTING.md',
     'examples/custom-backend/README.md',
     'examples/migrations/README.md',
+    'scripts/site/landing.md',
   ]) {
     if (existsSync(join(root, optional))) pages.push(optional)
   }

@@ -1,4 +1,4 @@
-# Publishes the manual on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the source of Pages.
+# Publishes the site on GitHub Pages. In the repository's settings, choose "GitHub Actions" as the source of Pages.
 name: site
 on:
   push:
@@ -24,7 +24,7 @@ jobs:
       - run: npm ci && npm run site -- --build
         env:
           SITE_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
-          SITE_PATH: ${{ steps.pages.outputs.base_path }}
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: .cache/site/html

@@ -1,75 +1,49 @@
-// The configuration of VitePress. The pages stay as they are in the repository, and docs/README.md gives the sidebar.
+// The configuration of VitePress. scripts/site.ts copies it beside the pages, and writes its settings.
 import { readFileSync } from 'node:fs'
-import { posix } from 'node:path'
+import { slugify } from './markdown.ts'
+import { isSearched, miniSearch } from './search.ts'
+import type { Sidebars } from './sidebar.ts'
 
-/** The members of markdown-it's tokens that are used here. VitePress, which has their types, is not installed. */
-interface Token {
-  readonly type: string
-  readonly children: readonly Token[] | null
-  attrs: [name: string, value: string][] | null
-  attrGet(name: string): string | null
+export interface Settings {
+  /** The path below the site's host, with a slash at both ends. */
+  readonly base: string
+  /** The repository's web address, if it is known. */
+  readonly repository: string | null
+  readonly sidebar: Sidebars
 }
 
 interface Page {
   readonly relativePath: string
 }
 
+type Rule = (
+  tokens: readonly { attrGet(name: string): string | null }[],
+  at: number,
+  ...rest: unknown[]
+) => string
+
+/** The members of markdown-it that are used here. VitePress, which has their types, is not installed. */
 interface Markdown {
-  readonly core: {
-    readonly ruler: { push(name: string, rule: (state: { tokens: Token[]; env: Page }) => void): void }
-  }
+  readonly renderer: { readonly rules: Record<'image' | 'code_inline', Rule> }
   render(text: string, page: Page): string
 }
 
-/** The workflow that publishes the site sets both: the repository's web address, and the path below the site's host. */
-const { SITE_REPOSITORY: repository, SITE_PATH: sitePath = '' } = process.env
-const base = `${sitePath}/`
+const { base, repository, sidebar } = JSON.parse(
+  readFileSync('pages/.vitepress/settings.json', 'utf8'),
+) as Settings
 
-/** The changelog and the steps of earlier releases would crowd out the pages about today's product. */
-const UNSEARCHED = new Set(['CHANGELOG.md', 'docs/operations/earlier-releases.md'])
-
-const read = (path: string): string => readFileSync(`pages/${path}`, 'utf8')
-
-/** The first heading of a page, without what follows a colon. */
-function titleOf(path: string): string {
-  return /^# ([^:\n]*)/.exec(read(path))?.[1]?.replaceAll('`', '') ?? path
-}
-
-const sidebar = read('docs/README.md')
-  .split(/^## /m)
-  .slice(1)
-  .map((section) => ({
-    text: section.split('\n', 1)[0],
-    items: Array.from(section.matchAll(/(?<=\]\()[\w/-]+\.md(?=\))/g), ([page]) => ({
-      text: titleOf(`docs/${page}`),
-      link: `/docs/${page}`,
-    })),
-  }))
-
-/** A README is its folder's index page. A link to a source file leads to the repository, or nowhere if none is known. */
-function targetOf(href: string, { relativePath }: Page): string | undefined {
-  if (/^(#|\w+:)/.test(href)) return href
-  const path = posix.join(posix.dirname(relativePath), href.replace(/#.*/, ''))
-  if (path.endsWith('.md')) return href.replace('README.md', 'index.md')
-  return repository === undefined ? undefined : `${repository}/blob/main/${path}`
-}
-
-function redirectLinks(markdown: Markdown): void {
-  markdown.core.ruler.push('redirect-links', ({ tokens, env }) => {
-    for (const token of tokens.flatMap(({ children }) => children ?? [])) {
-      if (token.type !== 'link_open') continue
-      const target = targetOf(token.attrGet('href') ?? '', env)
-      token.attrs = target === undefined ? [] : [['href', target]]
-    }
-  })
-}
-
-/** The anchors that GitHub makes, which the pages already use. */
-function slugify(heading: string): string {
-  return heading
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
-    .replaceAll(/\s/g, '-')
+function extendMarkdown({ renderer: { rules } }: Markdown): void {
+  const { image, code_inline: code } = rules
+  // A click opens a picture at a size at which its labels can be read, and another one closes it.
+  rules.image = (tokens, at, ...rest) => {
+    const id = `picture-${slugify(tokens[at]?.attrGet('src') ?? '')}`
+    const picture = image(tokens, at, ...rest)
+    const button = (title: string): string =>
+      `<button type="button" popovertarget="${id}" title="${title}">${picture}</button>`
+    return `<span class="picture">${button('Enlarge')}<span popover id="${id}">${button('Close')}</span></span>`
+  }
+  // Vue would evaluate the double braces of a template that a page quotes.
+  rules.code_inline = (...args) => code(...args).replace('<code', '<code v-pre')
 }
 
 export default {
@@ -77,27 +51,46 @@ export default {
   description: 'Leader election, cron jobs and distributed locks for Node.js and TypeScript',
   base,
   outDir: '../html',
+  // dead-links.ts checks the built site instead, which includes anchors, pictures and the navigation.
+  ignoreDeadLinks: true,
+  // Every page would otherwise carry its own copy of the sidebars.
+  metaChunk: true,
   head: [['link', { rel: 'icon', href: `${base}playground/icon.svg` }]],
-  rewrites: (path: string) => path.replace('README.md', 'index.md'),
-  markdown: { config: redirectLinks, anchor: { slugify } },
+  markdown: { config: extendMarkdown, anchor: { slugify } },
+  // The largest chunk is the index of the search, which is loaded only when somebody searches.
+  vite: { build: { chunkSizeWarningLimit: 2000 } },
   themeConfig: {
-    logo: '/playground/icon.svg',
+    logo: { src: '/playground/icon.svg', alt: '' },
     nav: [
-      { text: 'Manual', link: '/docs/start/getting-started' },
-      { text: 'Examples', link: '/examples/' },
+      { text: 'Manual', link: '/docs/start/getting-started', activeMatch: '^/docs/' },
+      { text: 'Examples', link: '/examples/', activeMatch: '^/examples/' },
+      { text: 'API', link: '/api/', activeMatch: '^/api/' },
       // With a target, the browser loads the playground itself, which is no page of VitePress.
-      { text: 'Live demo', link: '/playground/index.html', target: '_self' },
+      { text: 'Playground', link: '/playground/index.html', target: '_self' },
       { text: 'Changelog', link: '/CHANGELOG' },
     ],
-    socialLinks: repository === undefined ? [] : [{ icon: 'github', link: repository }],
+    socialLinks: repository === null ? undefined : [{ icon: 'github', link: repository }],
+    footer: {
+      message: [
+        `<a href="${base}LICENSE.html">Apache-2.0</a>`,
+        `<a href="${base}SECURITY.html">Security</a>`,
+        `<a href="${base}llms.txt" target="_self">llms.txt</a>`,
+      ].join(' · '),
+    },
     sidebar,
     outline: [2, 3],
     search: {
       provider: 'local',
       options: {
         detailedView: true,
-        _render: (text: string, page: Page, markdown: Markdown) =>
-          UNSEARCHED.has(page.relativePath) ? '' : markdown.render(text, page),
+        miniSearch,
+        _render(text: string, page: Page, markdown: Markdown): string {
+          if (!isSearched(page.relativePath)) return ''
+          // Hundreds of sections would be called "Parameters" or "Returns", so they count as text of their member.
+          return markdown
+            .render(text, page)
+            .replaceAll(/<h[4-6] id="(?:parameters|returns|throws)\b.*?<\/h\d>/g, '')
+        },
       },
     },
   },

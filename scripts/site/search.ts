@@ -1,0 +1,35 @@
+// How the search ranks pages. VitePress sends the functions of `miniSearch` to the browser as text, so they may use
+// nothing from outside themselves.
+
+/** The changelog and the steps of earlier releases would crowd out the pages about today's product. */
+export function isHistory(path: string): boolean {
+  return path === 'CHANGELOG.md' || path === 'docs/operations/earlier-releases.md'
+}
+
+/** Besides history, this leaves out the landing page, design notes, the licence and the deployment files. */
+export function isSearched(path: string): boolean {
+  return /^(docs\/|examples\/|api\/mandate|SECURITY)/.test(path) && !isHistory(path)
+}
+
+export const miniSearch = {
+  options: {
+    /** "Next.js" is also found as "nextjs", and "pg-boss" as "pgboss". */
+    tokenize: (text: string): string[] =>
+      (text.match(/[\p{L}\p{N}]+(?:[.-][\p{L}\p{N}]+)*/gu) ?? []).flatMap((word) => {
+        const parts = word.split(/[.-]/)
+        return parts.length === 2 ? [...parts, parts.join('')] : parts
+      }),
+    /** A plural counts as its singular. */
+    processTerm: (term: string): string => term.toLowerCase().replace(/(?<=\w\w[^s])s$/, ''),
+  },
+  searchOptions: {
+    /** In a short word, one other letter makes another name, such as NestJS. */
+    fuzzy: (term: string): number => (term.length > 6 ? 0.2 : 0),
+    /** A page about the term comes before a section that mentions it, and the manual before generated pages. */
+    boostDocument: (id: string, term: string, section?: { title: string; titles: string[] }): number => {
+      if (/\/api\/mandate|#file-/.test(id)) return 0.25
+      if (section?.titles.length !== 0) return 1
+      return section.title.toLowerCase().replaceAll(/[.-]/g, '').includes(term) ? 4 : 1.5
+    },
+  },
+}

@@ -1,0 +1,147 @@
+/** The parts of the site's build that need none of its tools. The nightly step `site` builds it whole. */
+import { mkdirSync, mkdtempDisposableSync, readFileSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { dirname, join, posix, resolve } from 'node:path'
+import { describe, expect, it } from 'vitest'
+import { listFiles } from '../../scripts/check-text.mjs'
+import { deadLinks } from '../../scripts/site/dead-links.ts'
+import { llmsFiles } from '../../scripts/site/llms.ts'
+import { linksOf } from '../../scripts/site/markdown.ts'
+import { collectPages } from '../../scripts/site/pages.ts'
+import { isSearched } from '../../scripts/site/search.ts'
+import { manualOf, sidebarsOf } from '../../scripts/site/sidebar.ts'
+
+type Files = Readonly<Record<string, string>>
+
+function deadLinksOf(files: Files, address = '/'): readonly string[] {
+  using scratch = mkdtempDisposableSync(join(tmpdir(), 'mandate-site-'))
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(scratch.path, path)), { recursive: true })
+    writeFileSync(join(scratch.path, path), text)
+  }
+  return deadLinks(scratch.path, address)
+}
+
+const pagesOf = (files: Files) =>
+  collectPages({ files: Object.keys(files), read: (path) => files[path] ?? '' }).pages
+
+describe('the check of the built site', () => {
+  const site = { 'docs/index.html': '<h2 id="locks">', 'a.png': '', 'playground/index.html': '' }
+
+  it('accepts links that have a target', () => {
+    const page = `<a href="docs/#locks"><a href="/docs/index.html"><img alt="a > b" src="./a.png"><a id="top">
+      <a href="#top"><a href="https://example.org/x"><a href="playground/index.html#story=crash"><aside>`
+    expect(deadLinksOf({ ...site, 'index.html': page })).toEqual([])
+  })
+
+  it.each([
+    ['<a>the licence</a>', 'a link has no address'],
+    ['<a href="">', 'a link has no address'],
+    ['<a href="docs/gone.html">', 'docs/gone.html does not exist'],
+    ['<a href="docs/#gone">', 'docs/#gone has no such anchor'],
+    ['<img src="gone.png">', 'gone.png does not exist'],
+    ['<a href="playground/#story=gone">', 'playground/#story=gone has no such anchor'],
+  ])('reports %s', (page, problem) => {
+    expect(deadLinksOf({ ...site, 'index.html': page })).toEqual([`index.html: ${problem}`])
+  })
+
+  it("reports a link that forgets the site's path, and a dead one in llms.txt", () => {
+    const files = {
+      ...site,
+      'index.html': '<a href="/mandate/docs/"><a href="/docs/">',
+      'llms.txt': '- [Gone](https://example.org/mandate/gone.md)',
+    }
+    expect(deadLinksOf(files, 'https://example.org/mandate/')).toEqual([
+      'index.html: /docs/ is outside the site',
+      'llms.txt: https://example.org/mandate/gone.md does not exist',
+    ])
+  })
+
+  it('does not pass a site without pages', () => {
+    expect(deadLinksOf({})).toEqual([expect.stringContaining('has no pages')])
+  })
+})
+
+describe('the pages of the site', () => {
+  const pages = pagesOf({
+    'docs/README.md':
+      '# Manual\n## Start\n[A](a.md)\n## Operations\n[B](b.md#x), [old](operations/earlier-releases.md)\n',
+    'docs/a.md':
+      '# `run`: a program\n[code](../examples/cron/main.js) [yaml](../deploy/k8s) `[not](a.link)`\n',
+    'docs/b.md': '# Guarantees\n<!-- snippet: x -->\n[note](../src/README.md#why) [gone](../gone.js)\n',
+    'docs/operations/earlier-releases.md': '# Earlier releases\n',
+    'examples/cron/README.md': '# Cron\n',
+    'examples/cron/main.js': 'shop.cron()\n',
+    'deploy/k8s/role.yaml': 'kind: Role\n',
+    'src/README.md': '# Design\n',
+    'src/unlinked.md': '# Unlinked\n',
+  })
+
+  it('show the source of an example on its page, and lead links there', () => {
+    expect(pages.get('examples/cron/index.md')).toContain('`main.js` {#file-main-js}\n\n````js\nshop.cron()')
+    expect(pages.get('docs/a.md')).toContain('[code](./../examples/cron/index.md#file-main-js)')
+  })
+
+  it('include the other files and folders that they link to, and no more', () => {
+    expect(pages.get('deploy/k8s.md')).toContain('kind: Role')
+    expect(pages.get('docs/b.md')).toContain('[note](./../src/index.md#why)')
+    expect([pages.has('src/index.md'), pages.has('src/unlinked.md')]).toEqual([true, false])
+  })
+
+  it('leave code alone, and keep a link without a target for the check to find', () => {
+    expect(pages.get('docs/a.md')).toContain('`[not](a.link)`')
+    expect(pages.get('docs/b.md')).toContain('[gone](./../gone.js)')
+  })
+
+  it('have a sidebar with the sections of the index, folded but for the first', () => {
+    expect(sidebarsOf(pages)).toMatchObject({
+      '/': [
+        { text: 'Start', collapsed: false, items: [{ text: 'run', link: '/docs/a.md' }] },
+        {
+          text: 'Operations',
+          collapsed: true,
+          items: [{ text: 'Guarantees' }, { text: 'Earlier releases' }],
+        },
+      ],
+      '/examples/': [{ items: [{ text: 'Cron' }] }],
+    })
+  })
+
+  it('are listed in llms.txt and joined in llms-full.txt, without the history', () => {
+    const files = llmsFiles(pages, 'https://example.org/m/')
+    expect(files.get('llms.txt')).toContain('- [Guarantees](https://example.org/m/docs/b.md)\n\n## Examples')
+    expect(files.get('llms-full.txt')).toContain(
+      '# Guarantees\n[note](https://example.org/m/src/index.md#why)',
+    )
+    expect(files.get('llms-full.txt')).not.toContain('Earlier releases')
+  })
+})
+
+describe("this repository's site", () => {
+  const root = resolve(import.meta.dirname, '../..')
+  const read = (path: string): string => readFileSync(join(root, path), 'utf8')
+  const { pages, pictures } = collectPages({ files: listFiles(root), read })
+
+  it('has a target for every link of its pages', () => {
+    const targets = [...pages].flatMap(([path, page]) =>
+      linksOf(page).map((href) => posix.join(posix.dirname(path), href)),
+    )
+    const others = new Set(targets).difference(new Set([...pages.keys(), ...pictures]))
+    expect([...others]).toEqual(['playground/index.html'])
+  })
+
+  it('has every page of the manual in the sidebar, and searches all but the earlier releases', () => {
+    const manual = [...pages.keys()].filter((path) => path.startsWith('docs/') && path !== 'docs/index.md')
+    expect(manualOf(pages).flatMap(({ paths }) => paths)).toEqual(expect.arrayContaining(manual))
+    expect(manual.filter((path) => !isSearched(path))).toEqual(['docs/operations/earlier-releases.md'])
+  })
+
+  it.each(['raft', 'paxos', 'bully'])('links the page of %s to its stories', (engine) => {
+    expect(pages.get(`docs/backends/${engine}.md`)).toContain('playground/index.html#story=')
+  })
+
+  it('fills in every figure of the landing page', () => {
+    expect(pages.get('index.md')).toMatch(/\d{3} planted bugs/)
+    expect(pages.get('index.md')).not.toMatch(/%[A-Z_]+%/)
+  })
+})
