@@ -31,8 +31,8 @@ export function deadLinks(folder: string, address: string): readonly string[] {
   function problemOf(page: string, href: string): string | undefined {
     if (href === '') return 'a link has no address'
     const { origin, pathname, hash } = new URL(href, new URL(page, home))
-    if (origin !== home.origin) return undefined
-    if (!pathname.startsWith(home.pathname)) return `${href} is outside the site`
+    if (origin !== home.origin || !pathname.startsWith(home.pathname))
+      return URL.canParse(href) ? undefined : `${href} is outside the site`
     const path = decodeURIComponent(pathname.slice(home.pathname.length)).replace(/(?<=^|\/)$/, 'index.html')
     if (statSync(join(folder, path), { throwIfNoEntry: false })?.isFile() !== true)
       return `${href} does not exist`

@@ -48,7 +48,7 @@ describe('the check of the built site', () => {
   it("reports a link that forgets the site's path, and a dead one in llms.txt", () => {
     const files = {
       ...site,
-      'index.html': '<a href="/mandate/docs/"><a href="/docs/">',
+      'index.html': '<a href="/mandate/docs/"><a href="/docs/"><a href="https://example.org/other/">',
       'llms.txt': '- [Gone](https://example.org/mandate/gone.md)',
     }
     expect(deadLinksOf(files, 'https://example.org/mandate/')).toEqual([
