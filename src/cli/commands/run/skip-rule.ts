@@ -84,7 +84,7 @@ function plainVerdict({ outcome, endedAt }: Run, start: Start): Verdict {
 }
 
 function outcomeOf({ outcome, error }: Run): string {
-  if (outcome === 'running') return 'that run is still going, unless its host has died'
+  if (outcome === 'running') return 'that run is still going'
   const what = outcome === 'interrupted' || outcome === 'missed' ? `was ${outcome}` : outcome
   return `that run ${what}${error === null ? '' : `: ${error}`}`
 }
