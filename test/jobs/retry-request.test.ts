@@ -167,7 +167,7 @@ describe('retry()', () => {
     const a = world.start('a')
     await world.settle(a.jobs.run('report', THREE, failing()(a)), 100).catch(() => undefined)
     await expect(world.settle(a.jobs.retry('report'))).rejects.toThrow('it is a job of run()')
-    await expect(world.settle(a.jobs.retry('reprot'))).rejects.toThrow('it has never run')
+    await expect(world.settle(a.jobs.retry('reprot'))).rejects.toThrow('a job that a replica has registered')
   })
 })
 
