@@ -67,7 +67,7 @@ export function writeSnippetProject(root, folder, manual = root) {
   const config = {
     extends: join(root, 'tsconfig.base.json'),
     compilerOptions: { noEmit: true, noUnusedLocals: false, noUnusedParameters: false, paths },
-    include: ['*.ts'],
+    include: ['**/*.ts'],
   }
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }\n')
   writeFileSync(join(folder, 'tsconfig.json'), JSON.stringify(config, null, 2))

@@ -216,7 +216,7 @@ const runMarks: Story = async ({ expect, deployment, old }) => {
   }
 }
 
-/** A killed run leaves its progress in the record. A scheduled job leaves its schedule, and an operator an act. */
+/** A killed run leaves its progress in the record. A scheduled job leaves its schedule. */
 const progress: Story = async ({ expect, deployment, old, tick }) => {
   await old.call('crawl', 'crawling', tick)
   await old.call('cron', 'described', YEARLY)
@@ -229,7 +229,7 @@ const progress: Story = async ({ expect, deployment, old, tick }) => {
     const described = {
       job: 'described',
       schedule: { text: YEARLY, timezone: 'UTC' },
-      lastAct: expect.any(Number),
+      pausedAt: expect.any(Number),
     }
     expect(JSON.parse(stdout)).toHaveProperty(
       'jobs',

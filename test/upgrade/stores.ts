@@ -10,7 +10,7 @@ import { MysqlServer, urlOf } from '../servers/mysql.ts'
 import { PostgresServer } from '../servers/postgres.ts'
 import { RedisServer } from '../servers/redis.ts'
 import { ZooKeeperServers } from '../servers/zookeeper.ts'
-import { has, isCheckout, previousVersion } from './releases.ts'
+import { firstPromised, has, isCheckout, previousVersion } from './releases.ts'
 
 export interface RunningStore {
   /** For the CLI. */
@@ -106,10 +106,14 @@ export const TEST_OPTIONS = {
   timeout: listed === undefined ? 280_000 : 600_000,
 }
 
-/** Other releases than the previous one run on three stores at most, and the checkout beside itself on only one. */
+/**
+ * Earlier releases run on three stores at most, except that the first promised one also runs on those of a list. While
+ * the checkout stands in for it, one store is enough.
+ */
 export function storesOf(version: string): readonly Store[] {
   if (version === previousVersion) return testedStores
   if (isCheckout(version)) return testedStores.filter((store) => store === 'postgres')
+  if (version === firstPromised && listed !== undefined) return listed
   const stores = has(version, 'databases') ? ['postgres', 'redis', 'raft'] : ['raft']
   return testedStores.filter((store) => stores.includes(store))
 }
