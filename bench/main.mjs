@@ -15,7 +15,7 @@ const benchmarks = {
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
   fencing: { about: 'fenced transactions beside plain and hand-written ones', seconds: 60 },
-  locks: { about: 'locks per second beside other libraries, free and contended', seconds: 140 },
+  locks: { about: 'locks per second beside other libraries, free, hot and fenced', seconds: 300 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   triggers: { about: 'how soon a trigger returns and its work starts, beside job queues', seconds: 130 },
   ticks: { about: 'one tick on 3, 30 and 300 replicas', seconds: 180 },

@@ -1,11 +1,16 @@
 // Each contender connects to a store, and gives the function that runs some work under a lock.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend } from 'mandate'
+import type { Store } from './servers.ts'
 import { requireAlternative, versionOf, withVersion } from '../harness/alternatives.mjs'
-import { stores } from '../servers/stores.mjs'
 
-export type Store = 'postgres' | 'redis' | 'etcd'
 export type WithLock = (name: string, work: () => Promise<void>) => Promise<unknown>
+
+/** `fenced` also keeps the writes of a former holder out. Most peers have no way to do that. */
+export interface Contender {
+  readonly lock: WithLock
+  readonly fenced?: WithLock
+}
 
 interface Held {
   release(): Promise<unknown>
@@ -19,25 +24,33 @@ const LEASE_MS = 10_000
 /** The alternatives are installed apart, so the compiler knows only what is declared where they are used. */
 const alternative = <T>(name: string): T => requireAlternative(name) as T
 
-const holding =
-  (acquire: (name: string) => Promise<Held>): WithLock =>
-  async (name, work) => {
+const holding = (acquire: (name: string) => Promise<Held>): Contender => ({
+  async lock(name, work) {
     const held = await acquire(name)
     await work().finally(() => held.release())
-  }
+  },
+})
 
-const mandate = (store: Store) => async (url: string) => {
+/** Reading the token is all that a fence costs the lock. The resource that checks it is not measured. */
+async function mandate(store: Store, options: object): Promise<Contender> {
   const { createMandate } = await import('mandate/app')
   const backends = (await import(`mandate/${store}`)) as Record<Store, (options: object) => Backend>
-  return createMandate({ name: 'bench', backend: backends[store](stores[store].options(url)), logger: false })
-    .lock
+  const { lock } = createMandate({ name: 'bench', backend: backends[store](options), logger: false })
+  return { lock, fenced: (name, work) => lock(name, ({ token }) => work().then(() => token)) }
+}
+
+async function mandateOnPostgres(url: string): Promise<Contender> {
+  const [{ createMandate }, { postgres }] = [await import('mandate/app'), await import('mandate/postgres')]
+  const database = new (await import('pg')).Pool({ connectionString: url })
+  const { lock, guard } = createMandate({ name: 'bench', backend: postgres({ database }), logger: false })
+  return { lock, fenced: (name, work) => lock(name, (held) => guard.transaction(held, work)) }
 }
 
 function redisAt(url: string): object {
   return new (alternative<{ Redis: new (url: string) => object }>('ioredis').Redis)(url)
 }
 
-function verrou(driver: unknown): WithLock {
+function verrou(driver: unknown): Contender {
   type Verrou = new (options: object) => {
     createLock(name: string, ttlMs: number): Held & { acquire(options: object): Promise<unknown> }
   }
@@ -52,19 +65,49 @@ function verrou(driver: unknown): WithLock {
   })
 }
 
-async function advisoryLock(url: string): Promise<WithLock> {
+async function advisoryLock(url: string): Promise<Contender> {
   const { Pool } = await import('pg')
   const pool = new Pool({ connectionString: url })
-  return holding(async (name) => {
+  const take = async (lock: string, unlock: string) => {
+    const client = await pool.connect()
+    await client.query(lock)
+    return { release: () => client.query(unlock).finally(() => client.release()) }
+  }
+  const inSession = holding(async (name) => {
     const client = await pool.connect()
     const call = (what: string) =>
       client.query({ name: what, text: `SELECT ${what}(hashtextextended($1, 0))`, values: [name] })
     await call('pg_advisory_lock')
     return { release: () => call('pg_advisory_unlock').finally(() => client.release()) }
   })
+  // A lock that ends with its transaction needs no token.
+  const inTransaction = holding((name) =>
+    take(`BEGIN; SELECT pg_advisory_xact_lock(hashtextextended('${name}', 0))`, 'COMMIT'),
+  )
+  return { lock: inSession.lock, fenced: inTransaction.lock }
 }
 
-function verrouOnKnex(url: string): WithLock {
+async function getLock(url: string): Promise<Contender> {
+  const pool = (await import('mysql2/promise')).createPool(url)
+  return holding(async (name) => {
+    const client = await pool.getConnection()
+    await client.execute('SELECT GET_LOCK(?, 3600)', [name])
+    return { release: () => client.execute('SELECT RELEASE_LOCK(?)', [name]).finally(() => client.release()) }
+  })
+}
+
+/** The usual recipe: whoever can insert the lock's document holds it. It lacks a lease, which would cost it more. */
+async function uniqueDocument(url: string): Promise<Contender> {
+  const { MongoClient } = await import('mongodb')
+  const locks = new MongoClient(url).db().collection<{ _id: string }>('locks')
+  return holding(async (_id) => {
+    const insert = () => locks.updateOne({ _id }, { $setOnInsert: { _id } }, { upsert: true })
+    while ((await insert()).upsertedCount === 0) await sleep(POLL_MS)
+    return { release: () => locks.deleteOne({ _id }) }
+  })
+}
+
+function verrouOnKnex(url: string): Contender {
   const connection = alternative<(options: object) => object>('knex')({ client: 'pg', connection: url })
   const { knexStore } = alternative<{ knexStore(this: void, options: object): unknown }>(
     '@verrou/core/drivers/knex',
@@ -72,14 +115,14 @@ function verrouOnKnex(url: string): WithLock {
   return verrou(knexStore({ connection }))
 }
 
-function verrouOnRedis(url: string): WithLock {
+function verrouOnRedis(url: string): Contender {
   const { redisStore } = alternative<{ redisStore(this: void, options: object): unknown }>(
     '@verrou/core/drivers/redis',
   )
   return verrou(redisStore({ connection: redisAt(url) }))
 }
 
-function semaphore(url: string): WithLock {
+function semaphore(url: string): Contender {
   type Mutex = new (client: object, name: string, options: object) => Held & { acquire(): Promise<void> }
   const [{ Mutex }, client] = [alternative<{ Mutex: Mutex }>('redis-semaphore'), redisAt(url)]
   return holding(async (name) => {
@@ -89,18 +132,18 @@ function semaphore(url: string): WithLock {
   })
 }
 
-function redlock(url: string): WithLock {
+function redlock(url: string): Contender {
   type Redlock = new (
     clients: object[],
     options: object,
   ) => { using(names: string[], ms: number, work: () => Promise<void>): Promise<void> }
   const { Redlock } = alternative<{ Redlock: Redlock }>('@sesamecare-oss/redlock')
   const locks = new Redlock([redisAt(url)], { retryCount: -1, retryDelay: POLL_MS, retryJitter: POLL_MS / 2 })
-  return (name, work) => locks.using([name], LEASE_MS, work)
+  return { lock: (name, work) => locks.using([name], LEASE_MS, work) }
 }
 
 /** Its lock cannot wait, so this tries again as the polling peers do. */
-function etcd3(url: string): WithLock {
+function etcd3(url: string): Contender {
   const { Etcd3, EtcdLockFailedError } = alternative<{
     Etcd3: new (options: object) => { lock(name: string): { acquire(): Promise<Held> } }
     EtcdLockFailedError: new () => Error
@@ -117,17 +160,19 @@ function etcd3(url: string): WithLock {
   })
 }
 
-export const contenders: Record<Store, Record<string, (url: string) => WithLock | Promise<WithLock>>> = {
+export const contenders: Record<Store, Record<string, (url: string) => Contender | Promise<Contender>>> = {
   postgres: {
-    Mandate: mandate('postgres'),
+    Mandate: mandateOnPostgres,
     'advisory lock': advisoryLock,
     [`verrou ${versionOf('@verrou/core')}`]: verrouOnKnex,
   },
   redis: {
-    Mandate: mandate('redis'),
+    Mandate: (database) => mandate('redis', { database }),
     [withVersion('redis-semaphore')]: semaphore,
     [withVersion('@sesamecare-oss/redlock')]: redlock,
     [`verrou ${versionOf('@verrou/core')}`]: verrouOnRedis,
   },
-  etcd: { Mandate: mandate('etcd'), [withVersion('etcd3')]: etcd3 },
+  mysql: { Mandate: (database) => mandate('mysql', { database }), '`GET_LOCK()`': getLock },
+  mongodb: { Mandate: (database) => mandate('mongodb', { database }), 'a unique document': uniqueDocument },
+  etcd: { Mandate: (url) => mandate('etcd', { endpoints: [url] }), [withVersion('etcd3')]: etcd3 },
 }

@@ -2,52 +2,88 @@
 import { openSync, closeSync, readSync, writeSync } from 'node:fs'
 import { now, sleep } from '../harness/figures.mjs'
 import { serveTasks } from '../harness/processes.mjs'
-import { contenders, type Store, type WithLock } from './contenders.ts'
+import { contenders, type Contender } from './contenders.ts'
+import type { Store } from './servers.ts'
 
 export interface Load {
   readonly url: string
-  readonly callers: number
   readonly ms: number
-  /** One lock for all callers, whose work adds to the counter in a file. Otherwise each call has a new name, and no work. */
-  readonly hot?: { readonly name: string; readonly workMs: number; readonly counter: string } | undefined
+  /** Each caller makes one call after the other. */
+  readonly callers?: number
+  /** Calls arrive at random, whether or not the earlier ones have ended, as the requests of a web service do. */
+  readonly perSecond?: number
+  /** Gives each caller a connection of its own, so that it stands for a replica. */
+  readonly areReplicas?: boolean
+  readonly workMs?: number
+  readonly isFenced?: boolean
+  /** One lock for all callers, whose work adds to the counter in a file. Otherwise each call has a new name. */
+  readonly hot?: { readonly name: string; readonly counter: string } | undefined
 }
 
 export interface Result {
   /** The calls that ended in time. */
   readonly calls: number
+  /** Of each call, in ms. */
+  readonly durations: number[]
+  /** Until the work of each call began, in ms. */
+  readonly waits: number[]
   /** How often the counter was increased. */
   readonly increments: number
-  readonly longestWaitMs: number
 }
 
 const { store, contender } = JSON.parse(process.argv[2]!) as { store: Store; contender: string }
-const connections = new Map<string, WithLock | Promise<WithLock>>()
+const connections = new Map<string, Contender | Promise<Contender>>()
 let names = 0
 
-async function run({ url, callers, ms, hot }: Load): Promise<Result> {
-  const withLock = await connections.getOrInsertComputed(url, contenders[store][contender]!)
-  const newName = (): string => `order:${process.pid}:${names++}`
-  // This opens a session that has been closed while the other contenders had their turns.
-  await withLock(newName(), () => Promise.resolve())
+const newName = (): string => `order:${process.pid}:${names++}`
+
+/** Also opens a session that has been closed while the other contenders had their turns. */
+async function connect(url: string, replica: number): Promise<Contender> {
+  const open = (): Contender | Promise<Contender> => contenders[store][contender]!(url)
+  const connected = await connections.getOrInsertComputed(`${replica} ${url}`, open)
+  await connected.lock(newName(), () => Promise.resolve())
+  return connected
+}
+
+/** Resolves with null if the contender cannot fence. */
+async function run(load: Load): Promise<Result | null> {
+  const { url, callers = 0, perSecond, workMs = 0, hot } = load
+  const count = load.areReplicas === true ? callers : 1
+  const replicas = await Promise.all(Array.from({ length: count }, (_, replica) => connect(url, replica)))
+  const locks = replicas.flatMap(({ lock, fenced }) => (load.isFenced === true ? (fenced ?? []) : lock))
+  if (locks.length === 0) return null
   const file = hot && openSync(hot.counter, 'r+')
-  const result = { calls: 0, increments: 0, longestWaitMs: 0 }
-  const endMs = now() + ms
+  const result = { calls: 0, durations: [] as number[], waits: [] as number[], increments: 0 }
+  const endMs = now() + load.ms
+
   const work = async (askedMs: number): Promise<void> => {
-    result.longestWaitMs = Math.max(result.longestWaitMs, now() - askedMs)
-    if (hot === undefined || now() > endMs) return
+    result.waits.push(now() - askedMs)
+    if (workMs === 0 || now() > endMs) return
+    if (file === undefined) return void (await sleep(workMs))
     const value = new Int32Array(1)
-    readSync(file!, value, 0, 4, 0)
-    await sleep(hot.workMs)
-    writeSync(file!, Int32Array.of(value[0]! + 1), 0, 4, 0)
+    readSync(file, value, 0, 4, 0)
+    await sleep(workMs)
+    writeSync(file, Int32Array.of(value[0]! + 1), 0, 4, 0)
     result.increments++
   }
-  const keepCalling = async (): Promise<void> => {
-    for (let askedMs = now(); askedMs < endMs; askedMs = now()) {
-      await withLock(hot?.name ?? newName(), () => work(askedMs))
-      if (now() < endMs) result.calls++
-    }
+  const call = async (caller: number): Promise<void> => {
+    const askedMs = now()
+    await locks[caller % count]!(hot?.name ?? newName(), () => work(askedMs))
+    result.durations.push(now() - askedMs)
+    if (now() < endMs) result.calls++
   }
-  await Promise.all(Array.from({ length: callers }, keepCalling))
+  const keepCalling = async (caller: number): Promise<void> => {
+    while (now() < endMs) await call(caller)
+  }
+
+  const calls = Array.from({ length: callers }, (_, caller) => keepCalling(caller))
+  if (perSecond !== undefined)
+    for (let atMs = now(); atMs < endMs; atMs -= (Math.log(1 - Math.random()) * 1000) / perSecond) {
+      const leftMs = atMs - now()
+      if (leftMs > 0) await sleep(leftMs)
+      calls.push(call(0))
+    }
+  await Promise.all(calls)
   if (file !== undefined) closeSync(file)
   return result
 }
