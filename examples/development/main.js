@@ -1,4 +1,4 @@
-import { createElection, shutdownSignal } from 'mandate'
+import { createMandate, shutdownSignal } from 'mandate/app'
 import { memory } from 'mandate/memory'
 import { postgres } from 'mandate/postgres'
 
@@ -7,10 +7,8 @@ const { NODE_ENV = 'development', DATABASE_URL } = process.env
 const isAlone = NODE_ENV === 'development' && DATABASE_URL === undefined
 const backend = isAlone ? memory() : postgres({ database: DATABASE_URL, prefix: 'ops.mandate' })
 
-const election = createElection({ name: 'development', backend })
-const lead = async (leadership) => {
+const shop = createMandate({ name: 'development', backend, signal: shutdownSignal() })
+shop.loop('poller', async ({ lost }) => {
   console.log(`${process.pid} leads`)
-  await leadership.lost
-}
-await election.lead(lead, { signal: shutdownSignal() })
-await election.close()
+  await lost
+})

@@ -1,4 +1,4 @@
-import { createElection, shutdownSignal } from 'mandate'
+import { createMandate, shutdownSignal } from 'mandate/app'
 import { backend } from '../backend.js'
 
 /** Any part of an application that must run in one replica: a poller, a consumer, a scheduler. */
@@ -18,11 +18,11 @@ class Poller {
 
 const services = [new Poller()]
 
-// This long after the abort, `lead()` stops waiting for the services. The next leader can then start them, even in this
+// This long after the abort, Mandate stops waiting for the services. The next leader can then start them, even in this
 // same process, so the process exits a second earlier unless they have stopped.
 const drainMs = 10_000
 
-const lead = async (leadership) => {
+async function runServices(leadership) {
   let deadline
   const setDeadline = () => {
     deadline ??= setTimeout(exit, drainMs - 1000, new Error('the services did not stop in time'))
@@ -55,6 +55,5 @@ function exit(error) {
   process.exit(1)
 }
 
-const election = createElection({ name: 'services', backend })
-await election.lead(lead, { signal: shutdownSignal(), drainMs })
-await election.close()
+const shop = createMandate({ name: 'start-stop', backend, signal: shutdownSignal() })
+shop.loop('services', runServices, { drainMs })

@@ -1,4 +1,4 @@
-/** The services example with a second service that is slow or fails. Only its list of services is changed. */
+/** The start-stop example with a second service that is slow or fails. Only its list of services is changed. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
@@ -25,7 +25,7 @@ async function startWith(list: string, { start = 'null', stop = 'null' }): Promi
   return startReplicas(join(folder, 'main.js'), 1).printed(/the consumer starts/)
 }
 
-it('exits before lead() gives up on a stop() or start() that hangs', async () => {
+it('exits before Mandate gives up on a stop() or start() that hangs', async () => {
   const [stopping, starting, cleaningUp] = await Promise.all([
     startWith('[new Poller(), consumer]', { stop: HANGS }),
     startWith('[new Poller(), consumer]', { start: HANGS }),

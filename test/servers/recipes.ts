@@ -1,12 +1,18 @@
 /** The recipe for migrations in docs/guides/migrations.md, as tests for a real server. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { createElection, type Backend } from '../../src/index.ts'
-import { documentedExample } from '../conformance/documented-example.ts'
+import { createMandate, type Mandate } from '../../src/app/index.ts'
+import type { Backend } from '../../src/index.ts'
+import { documentedCode, importWithSources } from '../conformance/documented-example.ts'
 
-const { migrateInTurn } = await documentedExample<{
-  migrateInTurn: (backend: Backend, migrate: () => Promise<unknown>) => Promise<void>
-}>('guides/migrations', '## Migrating at startup')
+const { migrateInTurn } = await importWithSources<{
+  migrateInTurn: (shop: Mandate, migrate: () => Promise<unknown>) => Promise<void>
+}>(
+  'migrate-in-turn',
+  `export async function migrateInTurn(shop, migrate) {
+    ${documentedCode('guides/migrations', '## Migrating at startup')}
+  }`,
+)
 
 export type BackendOf = (options: {
   database: string
@@ -15,23 +21,20 @@ export type BackendOf = (options: {
 }) => Backend
 
 export function testRecipes(backendOf: BackendOf, url: () => string): void {
-  /** Each backend stands for a process. */
-  const newBackend = () => backendOf({ database: url(), leaseMs: 5000, onBackgroundFailure: () => undefined })
-
-  async function started(): Promise<Backend> {
-    const backend = newBackend()
+  /** Each application has a backend of its own, and stands for a process. */
+  function newReplica(): Mandate {
+    const backend = backendOf({ database: url(), leaseMs: 5000, onBackgroundFailure: () => undefined })
     onTestFinished(() => backend.close())
-    await backend.start()
-    return backend
+    return createMandate({ name: 'shop', backend, logger: false })
   }
 
   it('a replica that shuts down while it waits for its turn to migrate is not told to serve', async () => {
-    await createElection({ name: 'migrations', backend: await started() }).campaign()
-    const backend = await started()
+    await using _held = await newReplica().acquireLock('migrations')
+    const shop = newReplica()
     const migrate = vi.fn(async () => undefined)
-    const waiting = migrateInTurn(backend, migrate)
+    const waiting = migrateInTurn(shop, migrate)
     await sleep(200)
-    await Promise.all([expect(waiting).rejects.toThrow('closed'), backend.close()])
+    await Promise.all([expect(waiting).rejects.toMatchObject({ code: 'CLOSED' }), shop.close()])
     expect(migrate).not.toHaveBeenCalled()
   })
 
@@ -42,11 +45,11 @@ export function testRecipes(backendOf: BackendOf, url: () => string): void {
       await sleep(20)
       steps.push('end')
     }
-    const failing = migrateInTurn(newBackend(), () => Promise.reject(new Error('a syntax error')))
+    const failing = migrateInTurn(newReplica(), () => Promise.reject(new Error('a syntax error')))
     await Promise.all([
       expect(failing).rejects.toThrow('a syntax error'),
-      migrateInTurn(newBackend(), migrate),
-      migrateInTurn(newBackend(), migrate),
+      migrateInTurn(newReplica(), migrate),
+      migrateInTurn(newReplica(), migrate),
     ])
     expect(steps).toEqual(['begin', 'end', 'begin', 'end'])
   })

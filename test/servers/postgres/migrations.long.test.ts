@@ -16,15 +16,14 @@ const CENTS = 'UPDATE prices SET amount = amount * 100; SELECT pg_advisory_xact_
 const recipe = (page: string, heading: string) =>
   transformSync('recipe.ts', documentedCode(page, heading)).code
 
-const replicaWith = (
-  migrator: string,
-  setUp: string,
-) => `${recipe('guides/migrations', '## Migrating at startup')}
-  ${migrator}
+const replicaWith = (migration: string, setUp: string) => `import { createMandate } from 'mandate/app'
   import { postgres } from 'mandate/postgres'
+  import pg from 'pg'
   const url = process.env.DATABASE_URL
+  const pool = new pg.Pool({ connectionString: url })
+  const shop = createMandate({ name: 'shop', backend: postgres({ database: pool, prefix: 'ops.mandate', ${LEASE} }) })
   ${setUp}
-  await migrateInTurn(postgres({ database: url, prefix: 'ops.mandate', ${LEASE} }), migrator)
+  ${migration}
   process.exit(0)`
 
 /** The files of each program, given the statements of its migrations. */
@@ -32,9 +31,7 @@ const programs: Record<string, (migrations: readonly string[]) => Record<string,
   Drizzle: (migrations) => ({
     'main.js': replicaWith(
       recipe('guides/migrations', '## Drizzle and TypeORM'),
-      `import pg from 'pg'
-      process.chdir(import.meta.dirname)
-      const migrator = withDrizzle(new pg.Pool({ connectionString: url }))`,
+      'process.chdir(import.meta.dirname)',
     ),
     'drizzle/meta/_journal.json': JSON.stringify({
       entries: migrations.map((_, idx) => ({ idx, when: idx + 1, tag: `${idx}` })),
@@ -49,7 +46,7 @@ const programs: Record<string, (migrations: readonly string[]) => Record<string,
         name = 'Step' + (1700000000000 + index)
         up = (runner) => runner.query(statement)
       })
-      const migrator = withTypeOrm(await new DataSource({ type: 'postgres', url, migrations }).initialize())`,
+      const dataSource = await new DataSource({ type: 'postgres', url, migrations }).initialize()`,
     ),
   }),
   'the example': (migrations) => ({
@@ -80,7 +77,7 @@ function writeProgram(files: Record<string, string>): string {
 
 const finds = async (rows: string) => (await server.run(`SELECT FROM ${rows}`)).rowCount !== 0
 
-describe.each(Object.entries(programs))('with %s', (name, filesOf) => {
+describe.each(Object.entries(programs))('with %s', (_name, filesOf) => {
   it.each(['waits', 'has started'])(
     'a migration is applied once if its replica is paused until the next one %s',
     async (until) => {
@@ -104,7 +101,7 @@ describe.each(Object.entries(programs))('with %s', (name, filesOf) => {
       // It has removed the expired session but cannot be elected yet, or, without fencing, its UPDATE is blocked.
       const waits = async () =>
         (await finds(
-          "ops.mandate_election WHERE name = 'migrations' AND session NOT IN (SELECT id FROM ops.mandate_session)",
+          "ops.mandate_election WHERE name LIKE 'shop.lock.%' AND session NOT IN (SELECT id FROM ops.mandate_session)",
         )) || finds("pg_stat_activity WHERE wait_event = 'transactionid'")
       const mayResume = async () => next.process.exitCode !== null || (until === 'waits' && waits())
       await expect.poll(mayResume, { timeout: 60_000 }).toBe(true)
@@ -112,10 +109,8 @@ describe.each(Object.entries(programs))('with %s', (name, filesOf) => {
 
       const ends = await Promise.all([first.ended, next.ended])
       expect((await server.run('SELECT amount FROM prices')).rows).toEqual([{ amount: 500 }])
-      // guard.transaction() reports its ended transaction as a loss, so that replica campaigns again and then starts.
-      const recovers = name === 'the example' && until === 'has started'
-      expect(ends, first.output + next.output).toEqual([recovers ? 0 : 1, 0])
-      expect(first.output).toContain('LEADERSHIP_LOST')
+      expect(ends, first.output + next.output).toEqual([1, 0])
+      expect(first.output).toMatch(/LEADERSHIP_LOST|LOCK_INTERRUPTED/)
     },
   )
 })
