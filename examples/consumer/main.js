@@ -1,3 +1,4 @@
+import { once } from 'node:events'
 import Fastify from 'fastify'
 import { createMandate, shutdownSignal } from 'mandate/app'
 import WebSocket from 'ws'
@@ -6,6 +7,7 @@ import { backend } from '../backend.js'
 // The other replicas must be able to reach HOST.
 const { FEED_URL = 'ws://127.0.0.1:8090', HOST = '127.0.0.1', PORT = 0 } = process.env
 const signal = shutdownSignal()
+process.on('SIGTERM', () => undefined) // npm may forward a second one, which must not cut off a request.
 let price
 
 async function consume({ fail, isValid, lost }) {
@@ -24,7 +26,7 @@ async function consume({ fail, isValid, lost }) {
   price = undefined
 }
 
-const app = Fastify()
+const app = Fastify({ return503OnClosing: false })
 app.get('/price', async (request, reply) => {
   if (feed.isLeader && price !== undefined) return price
   // The known leader may be out of date, so forward only once.
@@ -43,5 +45,8 @@ const feed = shop.loop('feed', consume)
 await shop.ready
 console.log(`${address}/price`)
 
-await shop.closed // The loop stops first, so that the successor need not wait for open requests.
+// The signal stops the loop, so the successor need not wait for open requests.
+if (!signal.aborted) await once(signal, 'abort')
+app.server.keepAliveTimeout = 1 // A client that kept its connection would hold up the shutdown.
 await app.close()
+await shop.close()

@@ -1,24 +1,24 @@
 import 'reflect-metadata'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Injectable, Logger, Module } from '@nestjs/common'
-import type { OnApplicationBootstrap, OnModuleDestroy } from '@nestjs/common'
+import { Controller, Injectable, Logger, Module, Post } from '@nestjs/common'
+import type { OnApplicationBootstrap, OnApplicationShutdown, OnModuleDestroy } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
 import { createMandate } from 'mandate/app'
 import { backend } from '../backend.js'
 
-/** Stands for anything that a job needs and that closes on shutdown, such as the pool of your ORM. */
+/** Stands for anything that jobs and requests need and that closes on shutdown, such as the pool of your ORM. */
 @Injectable()
-class Mailer implements OnModuleDestroy {
+class Mailer implements OnApplicationShutdown {
   private isClosed = false
 
-  async send(subject: string) {
-    await sleep(2000)
+  async send(subject: string, signal: AbortSignal) {
+    await sleep(2000, undefined, { signal })
     if (this.isClosed) throw new Error('the mailer is closed')
     console.log(`${process.pid} has sent ${subject}`)
   }
 
-  // On Nest 10, this must be `onApplicationShutdown`, or it runs before the job has finished.
-  onModuleDestroy() {
+  // In `onModuleDestroy`, the mailer would close while jobs and requests are still using it.
+  onApplicationShutdown() {
     this.isClosed = true
   }
 }
@@ -27,26 +27,53 @@ class Mailer implements OnModuleDestroy {
 class MailModule {}
 
 @Injectable()
-class Reports implements OnApplicationBootstrap, OnModuleDestroy {
-  private readonly shop = createMandate({ name: 'nestjs', backend, logger: new Logger('Mandate') })
+class Reports implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
+  private readonly stopping = new AbortController()
+  private readonly shop = createMandate({
+    name: 'nestjs',
+    backend,
+    signal: this.stopping.signal,
+    logger: new Logger('Mandate'),
+  })
 
   constructor(private readonly mailer: Mailer) {}
 
   onApplicationBootstrap() {
-    this.shop.cron('report', '*/5 * * * * *', async ({ tick }) => {
+    this.shop.cron('report', '*/5 * * * * *', async ({ tick, signal }) => {
       console.log(`${process.pid} begins the report of ${tick.toISOString()}`)
-      await this.mailer.send(`the report of ${tick.toISOString()}`)
+      await this.mailer.send(`the report of ${tick.toISOString()}`, signal)
     })
   }
 
-  // This waits for a running job. In `onApplicationShutdown`, the mailer would be closed already.
+  sendSummary() {
+    return this.shop.lock('summary', ({ leaseSignal }) => this.mailer.send('the summary', leaseSignal))
+  }
+
+  // Nest calls this before it closes its server. Loops and jobs stop, but locks keep working.
   onModuleDestroy() {
+    this.stopping.abort()
+  }
+
+  // Nest calls this after the last request has been answered. It waits for a running job.
+  onApplicationShutdown() {
     return this.shop.close()
   }
 }
 
-@Module({ imports: [MailModule], providers: [Reports] })
+@Controller()
+class ReportsController {
+  constructor(private readonly reports: Reports) {}
+
+  @Post('summary')
+  sendSummary() {
+    return this.reports.sendSummary()
+  }
+}
+
+@Module({ imports: [MailModule], providers: [Reports], controllers: [ReportsController] })
 class AppModule {}
 
-const app = await NestFactory.createApplicationContext(AppModule, { logger: ['error', 'warn'] })
+const app = await NestFactory.create(AppModule, { logger: ['error', 'warn'] })
 app.enableShutdownHooks()
+await app.listen(process.env['PORT'] ?? 0, '127.0.0.1')
+console.log(`${await app.getUrl()}/summary`)

@@ -57,7 +57,7 @@ export function startReplicas(path: string, count: number, env: NodeJS.ProcessEn
   return { all, place, lines, printed, stop }
 }
 
-function startReplica(path: string, env: NodeJS.ProcessEnv): Replica {
+export function startReplica(path: string, env: NodeJS.ProcessEnv): Replica {
   const { PATH } = process.env
   const child = spawn(process.execPath, [resolve(folder, path)], { env: { PATH, ...env } })
   let [stdout, output] = ['', '']

@@ -69,8 +69,8 @@ function userOf(request) {
 /** Only the backend and the guard differ, as the page says. */
 const serviceOnRaft =
   `import { postgresGuard } from 'mandate/fencing'\nimport { raft } from 'mandate/raft'\n${service}`
-    .replace(/postgres\(\{.*/, "raft({ ...JSON.parse(process.env['PEER']), timing: { leaseMs: 3000 } })")
-    .replace('backend, timezone', 'backend, guard: postgresGuard({ pool }), timezone')
+    .replace(/postgres\(\{.*/, "raft({ ...JSON.parse(process.env['PEER']), timing: { leaseMs: 3000 } }),")
+    .replace('timezone:', 'guard: postgresGuard({ pool }), timezone:')
 
 it.each([
   ['PostgreSQL', service],
