@@ -31,12 +31,12 @@ const MAX_TIMEOUT_MS = 2 ** 31 - 1
  * machine is paused and all its clocks stop, nothing reports that, and only the fencing token protects you.
  */
 export function systemClock(options: SystemClockOptions = {}): Clock {
-  const { onClockStep = 'count', time = nodeTime } = options
+  const { onClockStep = 'count', time = defaultTime() } = options
   return {
     holderInstant: anchors(time),
     elapsedMs: (since) => elapsedSince(time, since, onClockStep),
     monotonicMs: () => time.monotonicMs(),
-    wallMs: () => time.wallMs(),
+    wallMs: () => (options.time ?? globalTime).wallMs(),
     setTimer: (delayMs, fire) => setTimer(time, delayMs, fire),
     afterPoll: (run) => afterPoll(time, run),
   }
@@ -44,19 +44,51 @@ export function systemClock(options: SystemClockOptions = {}): Clock {
 
 /** A system clock whose timers do not keep the process alive. */
 export function unreferencedClock(clock: Clock): Clock {
-  const time: SystemTime = { ...nodeTime, setTimeout: (fire, delayMs) => setTimeout(fire, delayMs).unref() }
+  const base = defaultTime()
+  const time: SystemTime = {
+    ...base,
+    setTimeout: (fire, delayMs) => (base.setTimeout(fire, delayMs) as NodeJS.Timeout).unref(),
+  }
   return { ...clock, setTimer: (delayMs, fire) => setTimer(time, delayMs, fire) }
 }
 
-/** The globals are read at each call, so that the fake timers of a test runner replace all of them. */
-const nodeTime: SystemTime = {
-  monotonicMs: () => performance.now(),
-  wallMs: () => Date.now(),
-  bootMs: () => uptime() * 1000,
-  setTimeout: (fire, delayMs) => setTimeout(fire, delayMs),
-  clearTimeout: (handle) => clearTimeout(handle as NodeJS.Timeout),
-  setImmediate: (run) => setImmediate(run),
-  clearImmediate: (handle) => clearImmediate(handle as NodeJS.Immediate),
+/** The fake timers of Vitest, Jest and Sinon all come from one library, which marks its functions. */
+export function areTimersFake(): boolean {
+  return Object.hasOwn(setImmediate, 'clock') || Object.hasOwn(setTimeout, 'clock')
+}
+
+/**
+ * A clock that is created in real time stays there if a test fakes the timers later. A server's leases run in real time,
+ * and a request that waited for a fake timer would hang. Only the date, which schedules follow, is always the global one.
+ */
+function defaultTime(): SystemTime {
+  return areTimersFake() ? globalTime : presentTime()
+}
+
+/** The clocks and timers that are global now, whatever replaces them later. */
+export function presentTime(): SystemTime {
+  const { performance, Date, setTimeout, clearTimeout, setImmediate, clearImmediate } = globalThis
+  return timeOf({ performance, Date, setTimeout, clearTimeout, setImmediate, clearImmediate })
+}
+
+/** Reads the globals at each call, so it outlasts fake timers. */
+const globalTime = timeOf(globalThis)
+
+type Globals = Pick<
+  typeof globalThis,
+  'performance' | 'Date' | `${'set' | 'clear'}${'Timeout' | 'Immediate'}`
+>
+
+function timeOf(globals: Globals): SystemTime {
+  return {
+    monotonicMs: () => globals.performance.now(),
+    wallMs: () => globals.Date.now(),
+    bootMs: () => uptime() * 1000,
+    setTimeout: (fire, delayMs) => globals.setTimeout(fire, delayMs),
+    clearTimeout: (handle) => globals.clearTimeout(handle as NodeJS.Timeout),
+    setImmediate: (run) => globals.setImmediate(run),
+    clearImmediate: (handle) => globals.clearImmediate(handle as NodeJS.Immediate),
+  }
 }
 
 /**

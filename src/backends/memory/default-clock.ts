@@ -1,18 +1,91 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
-import { systemClock } from '../../system/clock.ts'
+import { areTimersFake, presentTime, systemClock, type SystemTime } from '../../system/clock.ts'
 
 /**
- * The system's clock, except that messages still arrive while a test runner fakes the timers. They would otherwise wait
- * for a faked `setImmediate`, and a test that awaits any call would hang.
+ * The system's clock, which follows a test runner that fakes or restores the timers. Messages arrive even while they are
+ * faked. They would otherwise wait for a faked `setImmediate`, and a test that awaits any call would hang.
  */
 export function defaultClock(): Clock {
-  const clock = systemClock()
-  return { ...clock, afterPoll: (run) => (areTimersFake() ? inMicrotask(run) : clock.afterPoll(run)) }
+  const clock = systemClock({ time: new FollowingTime() })
+  return {
+    ...clock,
+    // Schedules follow the date that a test sets, although leases do not.
+    wallMs: () => Date.now(),
+    afterPoll: (run) => (areTimersFake() ? inMicrotask(run) : clock.afterPoll(run)),
+  }
 }
 
-/** The fake timers of Vitest, Jest and Sinon all come from one library, which marks its functions. */
-function areTimersFake(): boolean {
-  return Object.hasOwn(setImmediate, 'clock') || Object.hasOwn(setTimeout, 'clock')
+interface Timeout {
+  readonly fire: () => void
+  readonly dueMs: number
+  handle: unknown
+}
+
+/**
+ * Fake clocks begin at other values than the real ones, and neither fires the other's timers. So a switch between them
+ * would end every lease, and strand the timers that renew or replace it. After a switch, these clocks go on from where
+ * they were, and the pending timers are set again.
+ */
+class FollowingTime implements SystemTime {
+  #globals = { setTimeout, performance, Date }
+  #time = presentTime()
+  #offsets = { monotonicMs: 0, wallMs: 0 }
+  readonly #pending = new Set<Timeout>()
+
+  monotonicMs(): number {
+    return this.#followed().monotonicMs() + this.#offsets.monotonicMs
+  }
+
+  wallMs(): number {
+    return this.#followed().wallMs() + this.#offsets.wallMs
+  }
+
+  bootMs(): number {
+    return this.#time.bootMs()
+  }
+
+  setTimeout(fire: () => void, delayMs: number): Timeout {
+    const timeout = { fire, dueMs: this.monotonicMs() + delayMs, handle: undefined }
+    this.#pending.add(timeout)
+    this.#arm(timeout, delayMs)
+    return timeout
+  }
+
+  clearTimeout(timeout: Timeout): void {
+    if (this.#pending.delete(timeout)) this.#time.clearTimeout(timeout.handle)
+  }
+
+  setImmediate(run: () => void): unknown {
+    return this.#followed().setImmediate(run)
+  }
+
+  clearImmediate(handle: unknown): void {
+    this.#time.clearImmediate(handle)
+  }
+
+  #arm(timeout: Timeout, delayMs: number): void {
+    timeout.handle = this.#time.setTimeout(() => {
+      this.#pending.delete(timeout)
+      timeout.fire()
+    }, delayMs)
+  }
+
+  #followed(): SystemTime {
+    const [known, before] = [this.#globals, this.#time]
+    if (known.setTimeout === setTimeout && known.performance === performance && known.Date === Date)
+      return before
+    this.#globals = { setTimeout, performance, Date }
+    const time = (this.#time = presentTime())
+    const offsets = this.#offsets
+    // Whole ms keep fake time free of rounding errors.
+    offsets.monotonicMs += Math.ceil(before.monotonicMs() - time.monotonicMs())
+    offsets.wallMs += before.wallMs() - time.wallMs()
+    for (const timeout of this.#pending) {
+      before.clearTimeout(timeout.handle)
+      this.#arm(timeout, Math.max(0, Math.ceil(timeout.dueMs - this.monotonicMs())))
+    }
+    return time
+  }
 }
 
 /**
