@@ -1,73 +1,65 @@
 import assert from 'node:assert/strict'
-import type { Election } from 'mandate'
+import type { Backend } from 'mandate'
+import { createMandate } from 'mandate/app'
 import { testCluster, type TestCluster } from 'mandate/testing'
 
 // The application.
 interface Ledger {
-  /** False if the ledger has seen a newer token. */
-  write(token: bigint): boolean
+  write(token: bigint): void
 }
 
-function bill(election: Election, ledger: Ledger, pause: (ms: number) => Promise<void>) {
-  return election.lead(async (leadership) => {
+function startShop(backend: Backend, ledger: Ledger, pause: (ms: number) => Promise<void>) {
+  const shop = createMandate({ name: 'shop', backend, logger: false })
+  shop.loop('billing', async (leadership) => {
     while (leadership.isValid()) {
-      if (!ledger.write(leadership.token)) return
+      ledger.write(leadership.token)
       await pause(100)
     }
   })
+  return shop
 }
 
 // Its tests.
-function twoBillers(cluster: TestCluster) {
-  let newest = 0n
-  const ledger: Ledger = {
-    write(token) {
-      const accepted = token >= newest
-      if (accepted) newest = token
-      cluster.history.effect({ resource: 'ledger', token, accepted })
-      return accepted
-    },
-  }
-  const start = (id: string) => {
-    const process = cluster.process(id)
-    const election = process.election('billing')
-    const pause = (ms: number) => new Promise<void>((resolve) => process.clock.setTimer(ms, resolve))
-    return { process, election, billing: bill(election, ledger, pause) }
-  }
-  const [a, b] = [start('a'), start('b')]
-  const leads = (id: string) => cluster.history.leading('billing').some((one) => one.candidateId === id)
-  const end = () => cluster.run(Promise.all([a.election.close(), b.election.close(), a.billing, b.billing]))
-  return { a: a.process, b: b.process, leads, end }
+function twoReplicas(cluster: TestCluster) {
+  const { history } = cluster
+  const ledger: Ledger = { write: (token) => history.effect({ resource: 'ledger', token }) }
+  const [a, b] = [cluster.process('a'), cluster.process('b')]
+  const shops = [a, b].map(({ backend, clock }) =>
+    startShop(backend, ledger, (ms) => new Promise((resolve) => clock.setTimer(ms, resolve))),
+  )
+  const leads = (id: string) => history.leading('billing').some((one) => one.candidateId === id)
+  const close = () => cluster.run(Promise.all(shops.map((shop) => shop.close())))
+  return { a, b, leads, close }
 }
 
 export async function aDisconnectedLeaderStopsBeforeTheNextOneStarts() {
   const cluster = testCluster()
-  const { a, leads, end } = twoBillers(cluster)
+  const { a, leads, close } = twoReplicas(cluster)
   await cluster.until(() => leads('a'))
   a.disconnect() // It still leads, until its deadline.
   await cluster.until(() => leads('b'))
   assert(!leads('a'))
   a.reconnect()
-  await end()
+  await close()
   cluster.history.assertSafe()
 }
 
 export async function everyKindOfLossIsSafe() {
   const cluster = testCluster()
-  const { a, b, leads, end } = twoBillers(cluster)
+  const { a, b, leads, close } = twoReplicas(cluster)
   for (const reason of ['expired', 'suspended', 'revoked', 'session-lost'] as const) {
     await cluster.until(() => leads('a') || leads('b'))
     await (leads('a') ? a : b).forceLoss('billing', reason)
   }
-  await end()
+  await close()
   cluster.history.assertSafe()
 }
 
 export async function flappingIsSafe() {
   const cluster = testCluster({ seed: 7 })
-  const { a, end } = twoBillers(cluster)
+  const { a, close } = twoReplicas(cluster)
   await cluster.flap('billing', { times: 20, everyMs: 250 })
   await a.stall(5000)
-  await end()
+  await close()
   cluster.history.assertSafe()
 }

@@ -1,8 +1,9 @@
-import type { Cancellable, Exclusivity, LossReason } from '../contract/backend.ts'
+import type { Exclusivity, LossReason } from '../contract/backend.ts'
+import { isLockElection, LOCK_NAME_KEY } from '../contract/lock-names.ts'
 import type { Election } from '../election/election.ts'
-import type { Work } from '../election/work/lead.ts'
-import type { Leadership } from '../election/leadership/leadership.ts'
-import type { ElectionState } from '../election/observe/observe.ts'
+import type { HeldLeadership, Leadership } from '../election/leadership/leadership.ts'
+import { WatchedElection } from './watched-election.ts'
+import { electionsOf } from './work-names.ts'
 
 export interface LeaderHistoryOptions {
   /** The time of an event, in ms. @default time since the history was created */
@@ -28,8 +29,11 @@ export interface HistoryViolation {
 }
 
 /**
- * Records the leaderships and writes of one test, and checks that they were safe. Watch every election, report every effect,
- * and end with `assertSafe()`. It checks at each event, and sees only the leaders of this process.
+ * Records the leaderships and writes of one test, and checks that they were safe. Report every effect, and end with
+ * `assertSafe()`. It checks at each event, and sees only the leaders of this process.
+ *
+ * The history of a test cluster records all its elections, loops, keys, jobs and locks by itself. That of
+ * `leaderHistory()` needs `watch()` or `elected()`.
  */
 export interface LeaderHistory {
   /** Use the result in place of `election`: only the leaderships that are won through it are recorded. */
@@ -39,8 +43,11 @@ export interface LeaderHistory {
   effect(effect: Effect): void
   /** Adds a line to the table, such as a fault of the test. */
   note(text: string): void
-  /** Leaderships whose `lost` is pending, oldest first, except those of crashed processes. */
-  leading(election?: string): readonly Leadership[]
+  /**
+   * Leaderships whose `lost` is pending, oldest first, except those of crashed processes. `name` is that of an election,
+   * or of a loop, job, lock or key. For a key, the result has the leadership of its slot.
+   */
+  leading(name?: string): readonly Leadership[]
   readonly violations: readonly HistoryViolation[]
   /** A table of all events, with one column for each candidate. */
   toString(): string
@@ -70,8 +77,15 @@ interface Line {
 interface Held {
   readonly leadership: Leadership
   readonly exclusivity: Exclusivity
-  /** The watched election that won this leadership. It distinguishes two processes with one id. */
-  readonly through: Election | undefined
+  /** The process or watched election that won this leadership. It distinguishes two processes with one id. */
+  readonly through: object | undefined
+  /** For a spread's slot, the signal of each key's latest leadership. */
+  readonly keys: Map<string, AbortSignal>
+}
+
+/** What a later write is judged by. The leadership itself would keep everything that its work's listeners hold. */
+interface Lease extends Pick<Leadership, 'candidateId' | 'electionName' | 'token'> {
+  hasEnded: boolean
 }
 
 export class RecordedHistory implements LeaderHistory {
@@ -83,7 +97,8 @@ export class RecordedHistory implements LeaderHistory {
   readonly #tokens = new Map<string, Map<bigint, string>>()
   /** The newest token that each resource accepted. */
   readonly #accepted = new Map<string, bigint>()
-  readonly #leaderships: Leadership[] = []
+  readonly #leases: Lease[] = []
+  readonly #recorded = new WeakMap<Leadership, Held>()
   readonly #watched: Election[] = []
 
   constructor(now: () => number) {
@@ -92,12 +107,13 @@ export class RecordedHistory implements LeaderHistory {
 
   watch(election: Election): Election {
     this.#watched.push(election)
-    return new WatchedElection(election, this)
+    return new WatchedElection(election, (leadership) => this.elected(leadership, election))
   }
 
-  elected(leadership: Leadership, through?: Election): void {
+  elected(leadership: Leadership, through?: object): void {
+    if (this.#recorded.has(leadership)) return
     const { candidateId, electionName, token, exclusivity } = leadership
-    this.#line(candidateId, `leads ${electionName} with ${token}`)
+    this.#line(candidateId, `leads ${titleOf(leadership)} with ${token}`)
     if (!leadership.isValid()) {
       this.#violated(
         `${candidateId} was told that it leads '${electionName}' with ${token}, and is not valid`,
@@ -110,8 +126,11 @@ export class RecordedHistory implements LeaderHistory {
       if (earlier !== through) continue
       this.#violated(`${candidateId} leads '${electionName}' with ${token}, and did not lose ${other.token}`)
     }
-    this.#leaderships.push(leadership)
-    const held = { leadership, exclusivity, through }
+    const lease = { candidateId, electionName, token, hasEnded: leadership.leaseSignal.aborted }
+    leadership.leaseSignal.addEventListener('abort', () => (lease.hasEnded = true), { once: true })
+    this.#leases.push(lease)
+    const held = { leadership, exclusivity, through, keys: new Map<string, AbortSignal>() }
+    this.#recorded.set(leadership, held)
     this.#held.add(held)
     this.#oneIsValid(electionName)
     leadership.signal.addEventListener('abort', () => this.#aborted(leadership), { once: true })
@@ -119,10 +138,18 @@ export class RecordedHistory implements LeaderHistory {
     if (leadership.signal.aborted) this.#aborted(leadership)
   }
 
+  /** A key begins under the leadership of its slot, whose token and lease it shares. */
+  keyBegins(slot: Leadership, { key, signal }: { key: string; signal: AbortSignal }, through: object): void {
+    // A key may also begin while its slot is stopping.
+    if (slot.isValid()) this.elected(slot, through)
+    this.#recorded.get(slot)?.keys.set(key, signal)
+    this.#line(slot.candidateId, `starts key ${JSON.stringify(key)} with ${slot.token}`)
+  }
+
   effect({ resource, token: given, election, accepted = true, note = '' }: Effect): void {
     // Convert the token, which is a string if it came from a header.
     const token = BigInt(given)
-    const owner = this.#leaderships.findLast(
+    const owner = this.#leases.findLast(
       (one) => one.token === token && (election === undefined || one.electionName === election),
     )
     const who = owner?.candidateId ?? null
@@ -135,23 +162,28 @@ export class RecordedHistory implements LeaderHistory {
       this.#violated(`'${resource}' took ${token} after ${newest}`)
     } else this.#accepted.set(resource, token)
     // Work that is stopping still holds the lease, so a real guard accepts its writes too.
-    if (owner?.leaseSignal.aborted === true) {
+    if (owner?.hasEnded === true) {
       this.#violated(`${owner.candidateId} wrote '${resource}' with ${token} after its lease had ended`)
     }
   }
 
   /** A dead process never learns of its loss, so nothing else would end its leaderships in the history. */
-  crashed(leaderships: readonly Leadership[]): void {
-    for (const held of this.#held) if (leaderships.includes(held.leadership)) this.#held.delete(held)
+  crashed(process: object): void {
+    for (const held of this.#held) if (held.through === process) this.#held.delete(held)
   }
 
   note(text: string): void {
     this.#line(null, text)
   }
 
-  leading(election?: string): readonly Leadership[] {
-    const all = [...this.#held].map(({ leadership }) => leadership)
-    return election === undefined ? all : all.filter(({ electionName }) => electionName === election)
+  leading(name?: string, process?: object): readonly Leadership[] {
+    const isNamed = name === undefined ? () => true : electionsOf(name)
+    return [...this.#held]
+      .filter(({ through }) => process === undefined || through === process)
+      .filter(
+        ({ leadership, keys }) => isNamed(leadership.electionName) || keys.get(name!)?.aborted === false,
+      )
+      .map(({ leadership }) => leadership)
   }
 
   toString(): string {
@@ -172,9 +204,7 @@ export class RecordedHistory implements LeaderHistory {
   }
 
   assertSafe(): void {
-    const unseen = this.#watched.find(
-      ({ leadership }) => leadership && !this.#leaderships.includes(leadership),
-    )
+    const unseen = this.#watched.find(({ leadership }) => leadership && !this.#recorded.has(leadership))
     if (unseen !== undefined)
       throw new Error(
         `a leadership of '${unseen.name}' was not recorded: campaign with the result of watch()`,
@@ -216,7 +246,7 @@ export class RecordedHistory implements LeaderHistory {
   #lost(held: Held, reason: LossReason): void {
     const { candidateId, electionName, signal } = held.leadership
     this.#held.delete(held)
-    this.#line(candidateId, `loses ${electionName}: ${reason}`)
+    this.#line(candidateId, `loses ${titleOf(held.leadership)}: ${reason}`)
     if (!signal.aborted) this.#violated(`${candidateId} lost '${electionName}' before its signal aborted`)
   }
 
@@ -232,76 +262,9 @@ export class RecordedHistory implements LeaderHistory {
   }
 }
 
-class WatchedElection implements Election {
-  readonly #election: Election
-  readonly #history: RecordedHistory
-
-  constructor(election: Election, history: RecordedHistory) {
-    this.#election = election
-    this.#history = history
-  }
-
-  get name(): string {
-    return this.#election.name
-  }
-
-  get candidateId(): string {
-    return this.#election.candidateId
-  }
-
-  get isLeader(): boolean {
-    return this.#election.isLeader
-  }
-
-  get leadership(): Leadership | undefined {
-    return this.#election.leadership
-  }
-
-  get leader(): Election['leader'] {
-    return this.#election.leader
-  }
-
-  get state(): Election['state'] {
-    return this.#election.state
-  }
-
-  readonly lead: Election['lead'] = (work, options) => this.#election.lead(this.#watched(work), options)
-
-  readonly tryLead: Election['tryLead'] = (work, options) =>
-    this.#election.tryLead(this.#watched(work), options)
-
-  readonly start: Election['start'] = (options) =>
-    this.#election.start({
-      ...options,
-      onElected: this.#watched((leadership) => options?.onElected?.(leadership)),
-    })
-
-  readonly tryCampaign: Election['tryCampaign'] = async (o) => {
-    const result = await this.#election.tryCampaign(o)
-    if (result.won) this.#history.elected(result.leadership, this)
-    return result
-  }
-
-  #watched<T>(work: Work<T>): Work<T> {
-    return (leadership) => {
-      this.#history.elected(leadership, this)
-      return work(leadership)
-    }
-  }
-
-  readonly campaign = async (o?: Cancellable): Promise<Leadership> => {
-    const leadership = await this.#election.campaign(o)
-    this.#history.elected(leadership, this)
-    return leadership
-  }
-
-  readonly observe = (o?: Cancellable): AsyncIterable<ElectionState> => this.#election.observe(o)
-
-  readonly current = (o?: Cancellable): Promise<ElectionState> => this.#election.current(o)
-
-  readonly close = (): Promise<void> => this.#election.close();
-
-  [Symbol.asyncDispose](): Promise<void> {
-    return this.close()
-  }
+/** A lock's election is named by a hash, which says nothing to a reader. */
+function titleOf(leadership: Leadership): string {
+  const { electionName, proclaimed } = leadership as Leadership & Partial<Pick<HeldLeadership, 'proclaimed'>>
+  const lock = isLockElection(electionName) ? proclaimed?.[LOCK_NAME_KEY] : undefined
+  return lock === undefined ? electionName : `lock ${JSON.stringify(lock)}`
 }
