@@ -8,10 +8,7 @@ import { controlsOf, type Act, type Control, type Controls, type JobControls } f
 /** Every bid for a job reads the controls, so they have to stay small. */
 const KEPT_MAX = 50
 
-/**
- * An act may have given way to newer ones, and 0.12.0 neither writes nor keeps them. So whatever else a request has left
- * behind counts too.
- */
+/** An act may have given way to newer ones, so whatever else a request has left behind counts too. */
 export function lastActIn(own: JobControls): Pick<Act, 'at' | 'verb'> | undefined {
   return own
     .flatMap((entry) => traceOf(entry) ?? [])
