@@ -444,3 +444,9 @@ describe('while the store cannot be read', () => {
     expect(await page('name=shop&job=report')).toContain('Nothing is known about this job')
   })
 })
+
+test('a paused job whose run is under way is shown as running', async () => {
+  const { page, post, button } = await shopWith([{ ...fine('export'), runs: '>' }])
+  await post(await button('Pause: export'))
+  expect(await page()).toContain('<span class="badge busy">running, paused</span>')
+})

@@ -68,7 +68,7 @@ test('the page names a failed job, a hung job and a failing key, each with its c
   }
   const { page, errors, serve } = await openDashboard('night')
   await titleOf(page).toBe('3 problems: export hangs, report failed, shop has 1 failing key')
-  expect(await page.locator('.verdict code').allInnerTexts()).toEqual([
+  expect(await page.locator('.verdict .command code').allInnerTexts()).toEqual([
     'mandate job cancel shop export',
     'mandate job retry shop report',
     'mandate job dismiss shop report',
