@@ -11,6 +11,8 @@ import { collectPages } from '../../scripts/site/pages.ts'
 import { isSearched } from '../../scripts/site/search.ts'
 import { manualOf, sidebarsOf } from '../../scripts/site/sidebar.ts'
 
+const HOST = 'https://example.org'
+
 type Files = Readonly<Record<string, string>>
 
 function deadLinksOf(files: Files, address = '/'): readonly string[] {
@@ -49,11 +51,11 @@ describe('the check of the built site', () => {
     const files = {
       ...site,
       'index.html': '<a href="/mandate/docs/"><a href="/docs/"><a href="https://example.org/other/">',
-      'llms.txt': '- [Gone](https://example.org/mandate/gone.md)',
+      'llms.txt': `- [Gone](${HOST}/mandate/gone.md)`,
     }
-    expect(deadLinksOf(files, 'https://example.org/mandate/')).toEqual([
+    expect(deadLinksOf(files, `${HOST}/mandate/`)).toEqual([
       'index.html: /docs/ is outside the site',
-      'llms.txt: https://example.org/mandate/gone.md does not exist',
+      `llms.txt: ${HOST}/mandate/gone.md does not exist`,
     ])
   })
 
@@ -108,11 +110,9 @@ describe('the pages of the site', () => {
   })
 
   it('are listed in llms.txt and joined in llms-full.txt, without the history', () => {
-    const files = llmsFiles(pages, 'https://example.org/m/')
-    expect(files.get('llms.txt')).toContain('- [Guarantees](https://example.org/m/docs/b.md)\n\n## Examples')
-    expect(files.get('llms-full.txt')).toContain(
-      '# Guarantees\n[note](https://example.org/m/src/index.md#why)',
-    )
+    const files = llmsFiles(pages, `${HOST}/m/`)
+    expect(files.get('llms.txt')).toContain(`- [Guarantees](${HOST}/m/docs/b.md)\n\n## Examples`)
+    expect(files.get('llms-full.txt')).toContain(`# Guarantees\n[note](${HOST}/m/src/index.md#why)`)
     expect(files.get('llms-full.txt')).not.toContain('Earlier releases')
   })
 })
