@@ -27,7 +27,8 @@ const OPTIONS = {
   useCustomAnchors: true,
   parametersFormat: 'table',
   classPropertiesFormat: 'table',
-  interfacePropertiesFormat: 'table',
+  // Most of our methods are properties, whose examples and paragraphs do not fit into a Markdown table.
+  interfacePropertiesFormat: 'htmlTable',
   typeAliasPropertiesFormat: 'table',
   typeDeclarationFormat: 'table',
   tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
