@@ -12,20 +12,11 @@ import { spreadInstruments } from './spread-instruments.ts'
 import { JobInstruments } from './job-instruments.ts'
 import { lockInstruments } from './lock-metrics.ts'
 import type { Attributes, Meter } from './meter.ts'
+import { ERROR_STATUS, offerTracer, type Span, type Tracer } from './spans.ts'
 
 /** The part of OpenTelemetry's `TracerProvider` that Mandate uses. */
 export interface TracerSource {
   getTracer(name: string, version: string): Tracer
-}
-
-interface Tracer {
-  startSpan(name: string, options: { readonly root: boolean; readonly attributes: Attributes }): Span
-}
-
-interface Span {
-  setAttribute(name: string, value: string): unknown
-  setStatus(status: { readonly code: 2; readonly message: string }): unknown
-  end(): void
 }
 
 /** The part of OpenTelemetry's `MeterProvider` that Mandate uses. */
@@ -42,7 +33,7 @@ interface Held {
 }
 
 /**
- * Records spans and metrics for all elections in this process. Pass it to `registerInstrumentations()` or to the
+ * Records spans and metrics for all elections, jobs and locks in this process. Pass it to `registerInstrumentations()` or to the
  * `NodeSDK`. Without a registered SDK it does nothing.
  */
 export class MandateInstrumentation {
@@ -57,6 +48,7 @@ export class MandateInstrumentation {
   enable(): void {
     if (this.#stops.length > 0) return
     this.#stops = [
+      offerTracer(() => this.#tracer),
       listen('mandate:campaign', ({ election }) => this.#campaigned(election)),
       listen('mandate:elected', (message) => this.#elected(message)),
       listen('mandate:renewed', (message) => this.#renewed(message)),
@@ -127,7 +119,8 @@ export class MandateInstrumentation {
     const labels = { ...labelsOf(election), 'mandate.loss.reason': reason }
     this.#instruments?.duration.record((performance.now() - held.sinceMs) / 1000, labels)
     held.span?.setAttribute('mandate.loss.reason', reason)
-    if (!isGivenUp(reason)) held.span?.setStatus({ code: 2, message: `leadership lost: ${reason}` })
+    if (!isGivenUp(reason))
+      held.span?.setStatus({ code: ERROR_STATUS, message: `leadership lost: ${reason}` })
     this.#end(key, held)
   }
 
