@@ -66,7 +66,7 @@ export const stories: readonly Story[] = [
         'The others have noticed the silence. Why does none of them take over at once?',
         ['They are too slow', 'It may still be alive', 'They have to vote first'],
         1,
-        'They may vote on who keeps the log, but no vote ends a lease. A leader that is cut off is just as silent, and may still be working.',
+        'They may vote on who keeps the log, but no vote ends a lease. A leader that is cut off is just as silent, and may still be working, so they wait.',
         isLed,
       ),
       tell(

@@ -19,8 +19,11 @@ export const miniSearch = {
         const parts = word.split(/[.-]/)
         return parts.length === 2 ? [...parts, parts.join('')] : parts
       }),
-    /** A plural counts as its singular. */
-    processTerm: (term: string): string => term.toLowerCase().replace(/(?<=\w\w[^s])s$/, ''),
+    /** A plural is also found by its singular. */
+    processTerm: (term: string): string[] => {
+      const word = term.toLowerCase()
+      return /\w\w[^s]s$/.test(word) ? [word, word.slice(0, -1)] : [word]
+    },
   },
   searchOptions: {
     /** In a short word, one other letter makes another name, such as NestJS. */
