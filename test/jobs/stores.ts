@@ -25,6 +25,8 @@ export interface Store {
   readonly faults: Faults
   connect(connection: Connection): Backend
   memo(election: string): string | null
+  /** Only a database has one. */
+  readonly server?: ModelServer
 }
 
 export function memoryStore(space: MemorySpace): Store {
@@ -65,6 +67,7 @@ export function databaseStore(serverClock: ManualClock, random: Random): Store {
       links.set(process.backend, link)
       return process.backend
     },
+    server,
     memo: (election) => server.read(memoName(election)).metadata,
   }
 }

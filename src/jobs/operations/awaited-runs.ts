@@ -41,7 +41,10 @@ export class AwaitedRuns {
     this.#closed = closed
   }
 
-  /** Resolves when the run of the stored trigger `id` has succeeded. @throws JOB_FAILED, TIMEOUT, CANCELLED, CLOSED */
+  /**
+   * Resolves when the run of the stored trigger `id` has succeeded.
+   * @throws JOB_FAILED, TIMEOUT, CANCELLED, BACKEND_UNAVAILABLE, CLOSED
+   */
   async succeeded(job: string, id: number, signal: AbortSignal | undefined): Promise<void> {
     const run = new FollowedRun(triggerRequest(id), PATIENCE, this.#backend.env.clock)
     const caller = { run, ...Promise.withResolvers<RunResult>() }
@@ -121,6 +124,10 @@ export class AwaitedRuns {
       }
       case 'withdrawn':
         return new MandateError('CANCELLED', `the trigger of job '${job}' was withdrawn before it ran`, {})
+      case 'lost': {
+        const message = `the store has lost the trigger of job '${job}', as it can in a failover, so the job may not have run. Trigger it again`
+        return new MandateError('BACKEND_UNAVAILABLE', message, {})
+      }
       case 'stalled':
       case 'not-taken': {
         const message = `no replica has run job '${job}' for ${waited}. The trigger stays stored, and runs when a replica has the job. To withdraw it, run: ${jobCommand('cancel', this.#name, job)}`

@@ -29,8 +29,10 @@ export type RunProgress =
 
 export type RunResult =
   | { readonly is: 'ended'; readonly attempt: JobHistoryEntry }
-  /** The request has gone from the store, although no attempt has begun. */
+  /** The request was cancelled or has lapsed before any attempt began. */
   | { readonly is: 'withdrawn' }
+  /** The store has lost the trigger, and perhaps a run of it too. */
+  | { readonly is: 'lost' }
   /** The attempt has ended, but no replica has begun the retry or the repeat that is due after it. */
   | { readonly is: 'stalled'; readonly attempt: JobHistoryEntry }
   /** No replica has begun the request in time. It stays stored. */
@@ -100,12 +102,19 @@ export class FollowedRun {
     if (isOver) {
       const attempt = this.#attempt ?? this.#substituteIn(reading)
       if (attempt !== undefined) return { is: 'ended', attempt }
-      return { is: this.#hasBegun ? 'unknown' : 'withdrawn' }
+      if (this.#hasBegun) return { is: 'unknown' }
+      return { is: this.#isLost(controls) ? 'lost' : 'withdrawn' }
     }
     const isBehindOtherRun = this.#patience.waitsBehindOtherRuns && record.outcome === 'running'
     if (this.#progress !== undefined || isBehindOtherRun)
       this.#untilMs = this.#clock.monotonicMs() + this.#patience.waitMs
     return undefined
+  }
+
+  /** A request for a retry can lapse, but only a cancellation removes a trigger that has not run. */
+  #isLost(controls: JobControls): boolean {
+    const { id, before } = this.#request
+    return before.attempt === 0 && !isCancelled(controls, 'trigger', id)
   }
 
   #isAskedFor({ tick, triggered, attempt }: AttemptName): boolean {

@@ -12,7 +12,7 @@ import {
   withRetryRequest,
   withTrigger,
 } from '../format/controls.ts'
-import type { Controls, JobControls } from '../format/controls.ts'
+import type { Controls, JobControls, TriggerTimes } from '../format/controls.ts'
 import { hasSchedule, openKind, runIn, type RunKind, type StoredJob } from '../format/record.ts'
 import { isSameAttempt, standingFailure, withDismissal, type AttemptName } from './dismissal.ts'
 import { recordOf, type JobRecord, type ListedJob } from './public-record.ts'
@@ -122,9 +122,7 @@ export function whyNoDismissal(record: JobRecord): string | undefined {
   return record.dismissedAt === undefined ? undefined : 'that failure has been dismissed already'
 }
 
-interface Times {
-  /** A new request gets at least this id. */
-  readonly minId: number
+interface Times extends TriggerTimes {
   readonly nowMs: number
 }
 
@@ -143,7 +141,7 @@ function withEffect(
   controls: Controls,
   request: SeenRequest,
   stored: StoredJob,
-  { minId, nowMs }: Times,
+  { minId, lostAt, nowMs }: Times,
 ): Controls {
   const { job } = stored
   const runOf = ({ tick, triggered }: AttemptName) =>
@@ -154,7 +152,7 @@ function withEffect(
     case 'resume':
       return withResumption(controls, job, nowMs)
     case 'trigger':
-      return withTrigger(controls, stored, minId)
+      return withTrigger(controls, stored, { minId, lostAt })
     case 'dismiss':
       return withDismissal(controls, job, request.run, nowMs)
     case 'retry':

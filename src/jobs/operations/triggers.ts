@@ -6,7 +6,8 @@
  * only if the controls may have a trigger to join, and for a job's first trigger, to check that the job exists.
  */
 import { Limiter } from '../../waiting/limiter.ts'
-import { controlsOf, parseControls, triggersIn, withTrigger, type Controls } from '../format/controls.ts'
+import { controlsOf, parseControls, triggersIn, waitingTriggers, withTrigger } from '../format/controls.ts'
+import type { Controls, TriggerTimes } from '../format/controls.ts'
 import { emptyRecord, readRow, runIn, type StoredJob } from '../format/record.ts'
 import { checkJobName } from '../options.ts'
 import type { ControlsCopy } from '../store/controls-copy.ts'
@@ -19,8 +20,9 @@ export interface TriggersDeps {
   readonly controls: ControlsCopy
   /** Sends a new request. @throws INVALID_OPTIONS if the job cannot be triggered */
   readonly readRecord: (job: string, signal: AbortSignal) => Promise<StoredJob>
-  /** The lowest id that a new trigger may have. */
-  readonly minId: (record: StoredJob) => number
+  readonly timesFor: (record: StoredJob) => TriggerTimes
+  /** While this is false, `timesFor` assumes that the store has just lost writes. */
+  readonly hasCheckedForLoss: () => boolean
   withinLimit<T>(job: string, request: (signal: AbortSignal) => Promise<T>): Promise<T>
 }
 
@@ -69,7 +71,7 @@ export class Triggers {
 
   async #store(job: string, signal: AbortSignal): Promise<number> {
     const { controls } = this.#deps
-    const write = new TriggerWrite(job, this.#deps.minId)
+    const write = new TriggerWrite(job, this.#deps.timesFor)
 
     const lastId = this.#lastIds.get(job)
     const mayGoUnread = lastId !== undefined && controls.expectsNoTrigger(job)
@@ -82,7 +84,12 @@ export class Triggers {
     // Joining a trigger changes nothing, so it needs neither a write nor the lock.
     if (found !== undefined && change(found) === found) return write.id!
 
-    const result = unread === 'needs-lock' ? unread : await controls.tryUnlocked(change)
+    // Taking the lock checks for a loss, after which a process that has just started can join a trigger too.
+    const mayJoinLater =
+      !this.#deps.hasCheckedForLoss() &&
+      found !== undefined &&
+      waitingTriggers(controlsOf(found, job), record).length > 0
+    const result = unread === 'needs-lock' || mayJoinLater ? 'needs-lock' : await controls.tryUnlocked(change)
     if (result === 'unknown') return this.#storeUnlessStored(write, signal)
     if (result === 'needs-lock') await controls.update(change, { signal })
     return write.id!
@@ -116,17 +123,17 @@ class TriggerWrite {
    * trigger may then have the same id, so a run under it does not prove that this write was stored.
    */
   mayRepeatAnId = false
-  readonly #minId: TriggersDeps['minId']
+  readonly #timesFor: TriggersDeps['timesFor']
 
-  constructor(job: string, minId: TriggersDeps['minId']) {
+  constructor(job: string, timesFor: TriggersDeps['timesFor']) {
     this.job = job
-    this.#minId = minId
+    this.#timesFor = timesFor
   }
 
   /** `record` must have been read after the call of `trigger()`. */
   after(record: StoredJob): (controls: Controls) => Controls {
     return (controls) => {
-      const changed = withTrigger(controls, record, this.#minId(record))
+      const changed = withTrigger(controls, record, this.#timesFor(record))
       this.id = triggersIn(controlsOf(changed, this.job)).at(-1)!.id
       this.mayRepeatAnId = false
       return changed

@@ -31,7 +31,7 @@ export async function retryAndWait(remote: RemoteJob, waitMs: number): Promise<J
     }
   const id = await remote.operator.retry(remote.job, before)
   printNotice(`asked to run ${timeText(before.tick)} again, from its beginning`)
-  const ifWithdrawn = `the request was withdrawn before it was taken, as by a cancellation or a later run. Look at the job with: ${remote.command('show')}`
+  const ifWithdrawn = `the request was withdrawn before it was taken, by a cancellation, a later run or a loss of data. Look at the job with: ${remote.command('show')}`
   return describe(remote, await follow(remote, { id, before }, waitMs), { waitMs, ifWithdrawn })
 }
 
@@ -70,6 +70,10 @@ function describe(
       return ended(remote, result.attempt)
     case 'withdrawn':
       return { outcome: 'cancelled', code: exitCode.negative, text: ifWithdrawn }
+    case 'lost': {
+      const text = `the store has lost the trigger, as it can in a failover, so the job may not have run. To ask again, run: ${remote.command('trigger')}`
+      return { outcome: 'not-taken', code: exitCode.notElected, text }
+    }
     case 'not-taken':
       return notTaken(remote, result.record, waitMs)
     case 'unknown': {
