@@ -19,25 +19,42 @@ const ADDRESS = /127\.0\.0\.1:\d+/g
 const CLUSTER = 'locks'
 const WAIT = { timeout: 90_000, interval: 100 }
 
-/** `adjust` changes the options of the backend. */
+/** The process that runs an earlier release, if one does. */
+const OLD = 1
+
+interface Settings {
+  readonly leaseMs?: number
+  /** Resolves with the folder of a built release, which one of the processes then runs. */
+  readonly beside?: () => Promise<string>
+}
+
 export function playLockCounter(
   entry: Exclude<Store, 'paxos' | 'bully'>,
-  { leaseMs = 2000, adjust = (options: Record<string, unknown>): object => options } = {},
+  { leaseMs = 2000, beside }: Settings = {},
 ): void {
   it(
     `a counter under a lock on ${entry} loses nothing to cuts, freezes and kills`,
     { timeout: 300_000 },
     async () => {
+      const release = await beside?.()
       const folder = mkdtempSync(join(tmpdir(), 'mandate-lock-'))
       onTestFinished(() => rmSync(folder, { recursive: true, force: true }))
       const store: RunningStore = await STORES[entry](leaseMs, folder)
       onTestFinished(() => store.server?.close())
-      const options = adjust(entry === 'raft' ? await startPeers(store) : { ...store.options(peerIds[0]) })
+      const options: Record<string, unknown> =
+        entry === 'raft' ? await startPeers(store) : { ...store.options(peerIds[0]) }
+      // The client would otherwise learn the server's own address, and bypass the proxy.
+      if (entry === 'mongodb') options['database'] = `${String(options['database'])}?directConnection=true`
       const file = join(folder, 'counter')
       writeFileSync(file, '')
       const lines = () => linesIn(file)
       const counters = await Promise.all(
-        [0, 1, 2].map((id) => startCounter({ id, entry, options, file, lineBytes: LINE_BYTES }, store)),
+        [0, 1, 2].map((id) =>
+          startCounter(
+            { id, entry, options, file, lineBytes: LINE_BYTES, release: id === OLD ? release : undefined },
+            store,
+          ),
+        ),
       )
       const [far, frozen, killed] = counters as [Counter, Counter, Counter]
       const haveTurns = async (ids: readonly number[], count: number): Promise<void> => {
@@ -76,7 +93,12 @@ export function playLockCounter(
 
       const all = lines()
       expect(all.filter(({ value }, index) => value !== index + 1).slice(0, 3)).toEqual([])
-      const isOutOfOrder = ({ token }: Line, index: number): boolean => token <= (all[index - 1]?.token ?? 0n)
+      const isOutOfOrder = ({ token, id }: Line, index: number): boolean => {
+        const before = all[index - 1]
+        // The holders of one process of 0.13.0 may share a token.
+        const mayShare = release !== undefined && id === OLD && before?.id === OLD
+        return before !== undefined && (token < before.token || (token === before.token && !mayShare))
+      }
       expect(all.filter(isOutOfOrder)).toEqual([])
     },
   )
