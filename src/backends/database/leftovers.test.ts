@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { lockElectionName } from '../../contract/lock-names.ts'
+import { MandateError } from '../../errors.ts'
 import { isStandby } from './row-names.ts'
 
 /** `a` leads `kept`, waits for `other`, and has just released `job`. */
@@ -86,6 +88,57 @@ it('the row of a standby that has given up is removed although the first attempt
   stopWaiting()
   await clock.advanceAsync(LEASE_MS)
   expect(standbys()).toBe(0)
+})
+
+describe('a call for a lock that gives up in an outage', () => {
+  const LOCK = lockElectionName('shop', 'x')
+
+  /** The bid is on its way for `requestMs`, and every release is refused until `outage.isOver`. */
+  async function giveUp(requestMs: number) {
+    const stage = scene()
+    const outage = { isOver: false, refused: 0 }
+    const a = stage.start('a', LEASE_MS, (table) => ({
+      free: (...request) => {
+        if (outage.isOver) return table.free(...request)
+        outage.refused += request[1].length
+        return Promise.reject(new MandateError('BACKEND_UNAVAILABLE', 'the connection broke', {}))
+      },
+    }))
+    await stage.lead(a, 'kept')
+    const stop = new AbortController()
+    void a.next('sync', { requestMs }).then(() => stop.abort())
+    await stage.within(
+      LEASE_MS,
+      a
+        .election(LOCK)
+        .campaign({ signal: stop.signal })
+        .catch(() => undefined),
+    )
+    return { ...stage, a, outage }
+  }
+
+  it('is over after one attempt to release, and so keeps nothing in memory', async () => {
+    const { within, a, outage } = await giveUp(1)
+    const again = await within(LEASE_MS / 4, a.election(LOCK).campaign())
+    expect([again.isValid(), outage.refused]).toEqual([true, 1])
+  })
+
+  it('frees the lock when the store is back, if its bid has won', async () => {
+    const { clock, server, outage } = await giveUp(50)
+    await clock.advanceAsync(2 * LEASE_MS)
+    expect(server.read(LOCK).holder).toBe('a')
+    outage.isOver = true
+    await clock.advanceAsync(0.4 * LEASE_MS)
+    expect(server.read(LOCK).session).toBeNull()
+  })
+
+  it('makes its bid fail, if that arrives only after the store is back', async () => {
+    const { clock, server, outage } = await giveUp(3 * LEASE_MS)
+    await clock.advanceAsync(LEASE_MS)
+    outage.isOver = true
+    await clock.advanceAsync(2.1 * LEASE_MS)
+    expect(server.read(LOCK)).toMatchObject({ session: null, token: expect.toSatisfy((token) => token > 0n) })
+  })
 })
 
 it('a session that has released nothing does not search, even after a sign of data loss', async () => {

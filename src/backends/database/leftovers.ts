@@ -1,7 +1,14 @@
 import type { CampaignSession } from './campaign.ts'
 import type { DatabaseContext } from './context.ts'
+import type { RowVersion } from './election-table.ts'
 import { isElection, isStandby } from './row-names.ts'
 import { KEPT_LEASES } from './sweeper.ts'
+
+/**
+ * The most open bids that are remembered. The bids that can have reached the server are the first of an outage, and
+ * should a later one win, a search still finds its row.
+ */
+const OPEN_BIDS_MAX = 1000
 
 /**
  * Frees rows that point to a session although it does not want them, because the store lost a release or a cancelled
@@ -13,6 +20,7 @@ export class Leftovers {
   readonly #isCampaigning: (election: string) => boolean
   /** `DataLossTracker.signCount` at the last check. */
   #signCount: number
+  #openBids: RowVersion[] = []
   #isSuspected = false
   /** In `clock.monotonicMs()`. */
   #releasedAtMs = -Infinity
@@ -33,6 +41,12 @@ export class Leftovers {
 
   suspect(): void {
     this.#isSuspected = true
+  }
+
+  /** The bid of a cancelled campaign may have won, or may still arrive. The next check deals with both. */
+  withdrawLater(bid: RowVersion): void {
+    if (this.#openBids.length < OPEN_BIDS_MAX) this.#openBids.push(bid)
+    this.suspect()
   }
 
   released(): void {
@@ -58,8 +72,16 @@ export class Leftovers {
     this.#isChecking = false
   }
 
+  /** Raises the tokens that the open bids expect, so that none of them can win after the search that follows. */
+  async #withdrawBids(): Promise<void> {
+    const bids = new Set(this.#openBids)
+    await Promise.all([...bids].map((bid) => this.#session.free({ ...bid, successor: null })))
+    this.#openBids = this.#openBids.filter((bid) => !bids.has(bid))
+  }
+
   async #free(): Promise<void> {
     const { id } = this.#session
+    if (this.#openBids.length > 0) await this.#withdrawBids()
     for await (const rows of this.#context.pages({ session: id })) {
       const freeing = rows.map(async ({ name, token, session, metadata }) => {
         if (session !== id) return

@@ -20,6 +20,12 @@ const POLL_MIN_MS = 5
 /** A waiter that polls looks this many times in the period for which the others leave a vacancy to it. */
 const POLLS_PER_WAIT = 4
 
+/** The pause between two reads of a lock. It begins short after each change, because most holds are short. */
+export function lockPollMs({ env, placeMs }: DatabaseContext, unchangedSinceMs: number): number {
+  const unchangedMs = env.clock.monotonicMs() - unchangedSinceMs
+  return Math.max(POLL_MIN_MS, Math.min(unchangedMs, placeMs) / POLLS_PER_WAIT)
+}
+
 /** One campaign's view of the line of a lock, and its own place in it. */
 export class LockLine {
   readonly #context: DatabaseContext
@@ -60,10 +66,8 @@ export class LockLine {
     return this.#ahead.length === 0
   }
 
-  /** The pause between two reads. It begins short after each change of the lock, because most holds are short. */
   get pollMs(): number {
-    const unchangedMs = this.#context.env.clock.monotonicMs() - this.#lockRow.sinceMs
-    return Math.max(POLL_MIN_MS, Math.min(unchangedMs, this.#context.placeMs) / POLLS_PER_WAIT)
+    return lockPollMs(this.#context, this.#lockRow.sinceMs)
   }
 
   /** Takes the answer to a request that has read `names`. */

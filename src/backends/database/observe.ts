@@ -1,7 +1,9 @@
 import type { ObserveEvents } from '../../contract/backend.ts'
+import { isLockElection } from '../../contract/lock-names.ts'
 import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import type { NamedRow } from './election-table.ts'
 import type { DatabaseContext } from './context.ts'
+import { lockPollMs } from './lock-line.ts'
 import { RowReader } from './row-reader.ts'
 import { leaderIn } from './snapshot.ts'
 
@@ -13,6 +15,7 @@ export function observe(context: DatabaseContext, name: string, on: ObserveEvent
   const updates = new LeaderUpdates(on)
   let newest = 0n
   let behindSinceMs: number | undefined
+  let vacancy: { readonly token: bigint; readonly sinceMs: number } | undefined
 
   /** Returns the time after which the state may change without a notification. */
   const emit = (row: NamedRow): number => {
@@ -24,7 +27,10 @@ export function observe(context: DatabaseContext, name: string, on: ObserveEvent
     if (unsureMs > 0) return unsureMs
     if (aliveMs === 0) {
       updates.vacant()
-      return Infinity
+      if (!isLockElection(name)) return Infinity
+      // The win of a lock may not be announced.
+      if (vacancy?.token !== row.token) vacancy = { token: row.token, sinceMs: nowMs }
+      return lockPollMs(context, vacancy.sinceMs)
     }
     if (behindSinceMs === undefined) {
       newest = row.token
