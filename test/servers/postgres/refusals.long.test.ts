@@ -106,7 +106,9 @@ it('refuses a shared Client that pipelines', () => {
 describe('a search_path that changes', () => {
   function sharedSession(prefix: string) {
     const sql = postgresJs(server.url, { max: 1, onnotice() {} })
-    const backend = postgres({ database: sql, prefix, leaseMs: 2000, onBackgroundFailure() {} })
+    // Mandate cannot copy this object, and so uses the application's session.
+    const database = { unsafe: sql.unsafe, listen: sql.listen }
+    const backend = postgres({ database, prefix, leaseMs: 2000, onBackgroundFailure() {} })
     onTestFinished(() => backend.close().then(() => sql.end()))
     return { backend, move: () => sql.unsafe('SET search_path TO worker') }
   }
