@@ -1,6 +1,6 @@
 // `npm run site`: builds the site in .cache/site/html, and serves it. `-- --build` only builds, and `-- --serve` only serves.
 // Its tools are installed beside a copy of the pages, so that their packages stay out of `npm ci`.
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
@@ -31,8 +31,13 @@ const root = resolve(import.meta.dirname, '..')
 const site = join(root, '.cache/site')
 const [source, html] = [join(site, 'pages'), join(site, 'html')]
 
+/** The esbuild in VitePress reads the tsconfig.json of every parent folder, although ours applies to nothing here. */
+const FOREIGN_TARGET = /^.*Unrecognized target environment[^]*?~+.*\n+/gm
+
 function run(program: string, ...args: string[]): void {
-  execFileSync(program, args, { cwd: site, stdio: 'inherit' })
+  const { status, stderr } = spawnSync(program, args, { cwd: site, stdio: ['ignore', 'inherit', 'pipe'] })
+  process.stderr.write(String(stderr).replaceAll(FOREIGN_TARGET, ''))
+  if (status !== 0) throw new Error(`${program} ${args.join(' ')} failed`)
 }
 
 function write(folder: string, files: Iterable<readonly [path: string, text: string]>): void {
