@@ -130,8 +130,12 @@ function tidied(text: string): string {
     .replaceAll(/\/\*\*[^]*?\*\//g, (comment) => defaultIn(comment)?.trim().replace(/^/, '// ') ?? '')
     .replaceAll(/import\(['"]\.[^)]*\)\./g, '')
     .replace(/^declare /, '')
+    .replaceAll(/^.{120,}$/gm, withOneWordPerLine)
     .replaceAll(/\n\s*(?=\n)/g, '')
 }
+
+/** So that a diff shows which word of a long list or union has changed. */
+const withOneWordPerLine = (line: string): string => line.replaceAll(/(?<=['"](?:,| \|)) (?=['"])/g, '\n    ')
 
 const isNode = (value: unknown): value is ESTree.Node =>
   typeof Reflect.get(Object(value), 'type') === 'string'
