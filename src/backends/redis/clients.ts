@@ -18,6 +18,7 @@ import {
   sentinelsFrom,
   subscribeToSentinels,
 } from './sentinels.ts'
+import { unrefOf } from './unref.ts'
 import { isRedisError } from './failures.ts'
 import { isUrlSource, urlFrom, type UrlProvider } from '../database/url-source.ts'
 
@@ -44,6 +45,8 @@ export interface Connection {
   /** Sends a command without keys to the server that runs the scripts. */
   command(name: string, ...args: readonly string[]): Promise<unknown>
   readonly isSubscribed: boolean
+  /** Stops keeping the process alive. Absent if the client cannot do that. */
+  readonly unref?: (() => void) | undefined
   close(): Promise<void>
 }
 
@@ -154,6 +157,8 @@ async function connectFrom(firstSentinel: number, options: ConnectOptions): Prom
       runNow: isIoRedis ? (...request) => void run(...request).catch(() => undefined) : undefined,
       command,
       isSubscribed,
+      // The connections to sentinels are out of reach.
+      unref: isUrlSource(database) || sentinelCount(database) === 0 ? unrefOf(ours) : undefined,
       close,
     }
   } catch (error) {

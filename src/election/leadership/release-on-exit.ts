@@ -21,6 +21,19 @@ export function trackUntilReleased(
   void leadership.lost.then(() => leadership.release().then(untrack))
 }
 
+/**
+ * Ends a session that does not keep the process alive, or a restart with the same candidate id would have to wait for it.
+ * `close` is called when the process has nothing left to do, which `process.exit()` skips.
+ */
+export function closeAtExit(session: Session, close: () => void): { cancel(): void } {
+  const endIfUnused = (): void => {
+    const leads = (kept.get(session) ?? 0) > 0 || held.values().some((each) => each === session)
+    if (!leads) withoutChangingTheExit(() => session.releaseAtExit?.())
+  }
+  process.once('beforeExit', close).once('exit', endIfUnused)
+  return { cancel: () => void process.off('beforeExit', close).off('exit', endIfUnused) }
+}
+
 function hold(session: Session, leadership: HeldLeadershipBase): () => void {
   if (held.size === 0) process.on('exit', releaseAll)
   held.set(leadership, session)

@@ -21,6 +21,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../../contract/backend.ts'
+import type { Lingering } from '../../contract/lingering.ts'
 import type { Instant } from '../../seams/clock.ts'
 import { orAborted } from '../../waiting/abort.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
@@ -50,12 +51,13 @@ export interface ManagedSessionOptions {
   readonly timing: LeaseTiming
 }
 
-export class ManagedSession implements Session {
+export class ManagedSession implements Session, Lingering {
   readonly scope: string
   readonly ticket?: () => SessionTicket
   /** Undefined if each election has its own lease. */
   readonly onRenewed?: (listener: (renewal: Renewal) => void) => void
   readonly releaseAtExit: (() => void) | undefined
+  readonly linger: Lingering['linger']
   readonly #options: ManagedSessionOptions
   readonly #driver: SessionDriver
   readonly #host: CandidacyHost
@@ -108,6 +110,11 @@ export class ManagedSession implements Session {
     this.#driver = driver
     this.scope = driver.scope
     this.releaseAtExit = driver.releaseAtExit?.bind(driver)
+    if (driver.linger !== undefined)
+      this.linger = (giveUp) => {
+        this.#renewals.unref()
+        driver.linger?.(giveUp)
+      }
     this.#host = this.#hostOfCandidacies()
     if (grantedMs !== undefined) this.onRenewed = (listener) => void this.#renewalListeners.push(listener)
     if (ticket !== undefined) this.ticket = () => ticket.call(driver, this.#held())

@@ -1,7 +1,8 @@
 /** Renews one session at the store, and notices when the store does not answer any more. */
 import type { BackendEnv, OngoingFailure, Renewal } from '../../contract/backend.ts'
 import { lastingCause } from '../../errors.ts'
-import type { Instant, Timer } from '../../seams/clock.ts'
+import type { Clock, Instant, Timer } from '../../seams/clock.ts'
+import { unreferencedClock } from '../../system/clock.ts'
 import { sessionGone, wrongAnswer } from './failures.ts'
 import type { SessionDriver } from './store-driver.ts'
 
@@ -42,6 +43,7 @@ export class SessionRenewals {
   readonly #over: AbortSignal
   readonly #openedAt: Instant
   #failure: OngoingFailure | undefined
+  #unreferenced: Clock | undefined
   #renewTimer: Timer | undefined
   #silenceTimer: Timer | undefined
   /** The causes that were reported since the last successful renewal. */
@@ -76,6 +78,13 @@ export class SessionRenewals {
     this.#renewIn(0)
   }
 
+  /** From now on, the pause between two renewals does not keep the process alive. */
+  unref(): void {
+    if (this.#unreferenced !== undefined) return
+    this.#unreferenced = unreferencedClock(this.#env.clock)
+    this.renewNow()
+  }
+
   renewed(renewal: Renewal): void {
     // Answers may arrive out of order. The deadline never moves back.
     if (this.#over.aborted || renewal.sentAt.monotonicMs < (this.newest?.sentAt.monotonicMs ?? 0)) return
@@ -95,7 +104,7 @@ export class SessionRenewals {
   #renewIn(delayMs: number): void {
     if (this.#driver.renew === undefined || this.#over.aborted) return
     this.#renewTimer?.cancel()
-    this.#renewTimer = this.#env.clock.setTimer(delayMs, () => void this.#renew())
+    this.#renewTimer = (this.#unreferenced ?? this.#env.clock).setTimer(delayMs, () => void this.#renew())
   }
 
   async #renew(): Promise<void> {
