@@ -27,8 +27,8 @@ export async function compilePrograms(release: Build): Promise<Result & { readon
 }
 
 /**
- * Runs the release's own tests of its examples. The copy has no package.json and lies inside the checkout, so that is
- * where the examples find `mandate`.
+ * Runs the release's own tests of the examples that need no server. The copy has no package.json and lies inside the
+ * checkout, so that is where the examples find `mandate`.
  */
 export function testExamples(release: Build): Promise<Result> {
   const copy = join(checkout.folder, '.cache/upgrade', release.name, 'examples')
