@@ -155,7 +155,7 @@ export class Scene {
     return operatorAt(`${app.stdout.trim()}/admin/mandate`, { cookie: 'user=ada' })
   }
 
-  /** Starts `mandate run` for this name. Its own `/ui` is one of the readers from now on. */
+  /** Starts `mandate run` for this name. Its own `/ui` is one of the readers until it ends. */
   async runWithPage(id: string, ...command: string[]) {
     const [token, file] = ['the-token-of-the-operator', join(this.folder, 'token')]
     writeFileSync(file, token)
@@ -169,12 +169,17 @@ export class Scene {
     )
     const operator = operatorAt(`${url()}/ui`, { authorization: `Bearer ${token}` })
     this.#ownPages.set(id, operator.page)
+    void run.ended.then(() => this.#ownPages.delete(id))
     return { run, ...operator }
   }
 
   /** The new one knows only what is in the store. */
   replaceObserver(): void {
     this.observer = new Observer(this.#stage, this.#store, this.name)
+  }
+
+  get hasPeers(): boolean {
+    return this.#store.hasPeers === true
   }
 
   get folder(): string {

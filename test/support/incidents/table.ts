@@ -127,11 +127,14 @@ const ROWS: readonly Row[] = [
         'the command',
         () => run.stderr,
       )
-      await press('Resign', 'deaf')
+      // In a cluster, the key of a replica lacks the role of an operator.
+      if (scene.hasPeers) run.kill('SIGTERM')
+      else await press('Resign', 'deaf')
       await scene.expect({ problems: [/^Election 'deaf' is held by work on deaf-1/], signs: ['work stuck'] })
       expect(await page()).toMatch(/kills the command with SIGKILL|kill the command on deaf-1/)
       expect(await page()).not.toContain('Resign: deaf')
       process.kill(Number(run.stdout), 'SIGKILL')
+      if (scene.hasPeers) scene.replica('deaf-2', ['election'])
       await scene.expect(FINE)
     },
   ],
