@@ -2,6 +2,7 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { createMandate } from '../../src/app/index.ts'
 import type { Backend } from '../../src/contract/backend.ts'
+import { dashboardPage } from '../../src/dashboard/page/page.ts'
 import { StoreReader } from '../../src/diagnosis/store-reader.ts'
 import { createElection, defineRecordStore } from '../../src/index.ts'
 import { MINUTE_MS, START, testWorld, type World } from './replicas.ts'
@@ -87,6 +88,7 @@ async function mixedFleet(store: (typeof STORES)[number], seed = 1) {
       return JSON.stringify(stored)
     })
 
+  const findings = () => soon(new StoreReader(later).read({ name: 'shop' }))
   const fleet = {
     world,
     job,
@@ -101,8 +103,8 @@ async function mixedFleet(store: (typeof STORES)[number], seed = 1) {
       fleet.shop = start()
       await world.pass(5000)
     },
-    problems: async () =>
-      (await soon(new StoreReader(later).read({ name: 'shop' }))).problems.map(({ headline }) => headline),
+    findings,
+    problems: async () => (await findings()).problems.map(({ headline }) => headline),
   }
   onTestFinished(() => soon(Promise.all([fleet.shop.close(), later.close()])).then(() => undefined))
   await world.pass(5000)
@@ -197,6 +199,16 @@ test('a tick with an unknown outcome is not repeated, and cannot be retried', as
     lastSuccessAt: null,
   })
   await expect(fleet.soon(fleet.shop.retry('charge'))).rejects.toThrow("'throttled' of a later release")
+})
+
+test('the dashboard does not draw an unknown outcome as a success', async () => {
+  const fleet = await mixedFleet('memory')
+  await fleet.edit<LaterRecord>(RECORD, (record) => (record.outcome = record.history[0]![1] = 'throttled'))
+  const findings = await fleet.findings()
+  const overview = { ...findings, at: findings.readAt, staleMs: undefined, leaderships: [] }
+  const { body } = dashboardPage(overview, { query: new URLSearchParams(), heading: '' })
+  expect(body).toContain('<span class="badge quiet">throttled</span>')
+  expect(body).toContain('<i class="ended" title="throttled')
 })
 
 test('a caller that waits for a trigger does not take an unknown outcome for a success', async () => {
