@@ -16,7 +16,7 @@ export function disagreements(lines: readonly string[], pages: Pages): string[] 
   const exitCodes = [...sectionOf(cli, 'exit-codes').matchAll(/^\| ([\d, ]+) \|/gm)].flatMap(
     ([, codes = '']) => codes.split(', '),
   )
-  const telemetry = listed('opentelemetry').flatMap((line) => line.split(' '))
+  const telemetry = [...listed('opentelemetry'), ...listed('span')].flatMap((line) => line.split(' '))
   return [
     ...undocumented(
       'command',

@@ -11,6 +11,7 @@ import { createElection } from '../../src/index.ts'
 import type { Attributes } from '../../src/observability/meter.ts'
 import { MandateInstrumentation } from '../../src/observability/opentelemetry.ts'
 import { prometheusText } from '../../src/observability/prometheus-text.ts'
+import type { Tracer } from '../../src/observability/spans.ts'
 import { freePorts } from '../../src/system/free-ports.ts'
 import { Stage } from '../cli/processes.ts'
 import { overviewOf } from '../support/findings.ts'
@@ -115,11 +116,11 @@ function metricsOfTrouble(): string {
   return prometheusText(workMetrics(findings))
 }
 
-/** Adds each instrument to `declared`, and to `lines` once it has been used. */
+/** Adds each instrument to `declared`, and instruments and spans to `lines` once they have been used. */
 function recordTelemetry(lines: Set<string>, declared: Set<string>): MandateInstrumentation {
-  const use = (name: string, attributes: Attributes): void => {
-    lines.add(`opentelemetry ${name}`)
-    for (const attribute of Object.keys(attributes)) lines.add(`opentelemetry ${name} ${attribute}`)
+  const use = (name: string, attributes: Attributes, kind = 'opentelemetry'): void => {
+    lines.add(`${kind} ${name}`)
+    for (const attribute of Object.keys(attributes)) lines.add(`${kind} ${name} ${attribute}`)
   }
   const create = (name: string) => {
     declared.add(`opentelemetry ${name}`)
@@ -132,9 +133,17 @@ function recordTelemetry(lines: Set<string>, declared: Set<string>): MandateInst
     createGauge: create,
     createHistogram: create,
   }
+  const tracer: Tracer = {
+    startSpan(name, { attributes }) {
+      use(name, attributes, 'span')
+      return { setAttribute: (key, value) => use(name, { [key]: value }, 'span'), setStatus() {}, end() {} }
+    },
+    startActiveSpan: (name, options, run) => run(tracer.startSpan(name, options)),
+  }
   const telemetry = new MandateInstrumentation()
   onTestFinished(() => telemetry.disable())
   telemetry.setMeterProvider({ getMeter: () => meter })
+  telemetry.setTracerProvider({ getTracer: () => tracer })
   telemetry.enable()
   return telemetry
 }
