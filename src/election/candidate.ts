@@ -8,11 +8,13 @@ import { checkTrimmed, oddName } from '../input/suspicious-names.ts'
 import type { Drain } from '../seams/drain.ts'
 import { linkSignals, settledOrAborted } from '../waiting/abort.ts'
 import { closeAndWait } from '../waiting/close-and-wait.ts'
+import { pause } from '../waiting/pause.ts'
 import { BackendShares } from './backend-shares.ts'
 import { campaign, type CampaignContext, type CampaignPlan } from './campaign/campaign.ts'
 import type { Entry } from './campaign/candidacy.ts'
 import { StateTracker, type CandidateState } from './campaign/candidate-state.ts'
 import { DrainedCandidate } from './campaign/drained-candidate.ts'
+import { untilNameReturned } from './campaign/lent-names.ts'
 import { RetryRule } from './campaign/retry-rule.ts'
 import { campaignThroughOutages, type OutagePlan } from './campaign/through-outages.ts'
 import { concurrentAttempt, tryCampaign, type Skipped } from './campaign/try-campaign.ts'
@@ -29,6 +31,8 @@ import type { FailureListener } from './work/work-retries.ts'
 
 /** How many times an attempt is made if it collides with a finishing call that has the same candidate id. */
 const DUPLICATE_TRIES = 3
+/** The pause between two attempts while a lock has the election's name (`lent-names.ts`), but does not lead. */
+const LENT_AGAIN_MS = 50
 
 /** How a candidate is connected to the process around it. */
 export interface CandidateHooks {
@@ -249,7 +253,11 @@ export class Candidate<G extends Guarantee = 'linearizable'> implements Campaign
         if (!isMandateError(error, 'DUPLICATE_ID')) throw this.#orClosed(error)
         const state = await currentState(this.source, signal)
         if (state.type === 'led') return { won: false, leader: state.leader }
-        if (tries >= DUPLICATE_TRIES) throw error
+        if (untilNameReturned(this.settings) !== undefined) {
+          // A lock of this process is about to win or to leave the election, however long the store takes.
+          await pause(this.settings.env.clock, LENT_AGAIN_MS, signal)
+          tries = 0
+        } else if (tries >= DUPLICATE_TRIES) throw error
       }
     }
   }
