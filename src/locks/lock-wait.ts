@@ -23,6 +23,7 @@ const ANSWER_MS = 2000
 export class LockWait<T> implements Caller {
   readonly host: LockHost
   readonly name: string
+  readonly triesOnce: boolean
   readonly queue: LockQueue
   readonly #request: LockRequest<T>
   readonly #owners: readonly object[]
@@ -39,6 +40,7 @@ export class LockWait<T> implements Caller {
     const { signal, waitMs } = request
     this.host = host
     this.name = request.name
+    this.triesOnce = waitMs === 0
     this.#request = request
     this.#owners = owners
     if (signal?.aborted === true) throw cancelled(signal, this.#during)
@@ -46,7 +48,7 @@ export class LockWait<T> implements Caller {
     this.#origin = queue.hold?.run.isCurrent === true ? queue.hold : undefined
     this.#unlisten = onAbort(signal, () => this.cancel(cancelled(signal, this.#during)))
     this.#limitWait()
-    queue.add(this, waitMs === 0)
+    queue.add(this)
   }
 
   /** Resolves with the hold, which has yet to be completed, or with undefined if `tryLock()` has found a holder. */

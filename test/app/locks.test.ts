@@ -217,6 +217,16 @@ describe('a call', () => {
     expect([results[0], results[199]]).toMatchObject([rejected(/has not answered/), rejected(/only queued/)])
   })
 
+  it('with a timeoutMs ends although its work hangs, if the lock is lost before that time', async () => {
+    const { fleet, backend, a } = await twoReplicas()
+    const work = (): Promise<never> => (fleet.store.faults.disconnect(backend), new Promise(() => {}))
+    await expect(fleet.settle(a.lock('x', work, { timeoutMs: 60_000 }), 3 * LEASE_MS)).rejects.toMatchObject({
+      code: 'LOCK_INTERRUPTED',
+      cause: { code: 'LEADERSHIP_LOST' },
+      details: { hasReturned: false },
+    })
+  })
+
   it('is not skipped because of a holder that had gone before it was made', async () => {
     const { fleet, backend, a, b } = await twoReplicas()
     const held = hold(b, 'x')
@@ -224,7 +234,8 @@ describe('a call', () => {
     fleet.store.faults.delayReplies(backend, 100)
     const first = { hasEnded: false }
     void a.tryLock('x', () => 1).then(() => (first.hasEnded = true))
-    await fleet.pass(250)
+    // By now the first call's look at the holder has been answered, but that answer is still on its way.
+    await fleet.pass(330)
     held.finish()
     await fleet.settle(held.call, 20)
     expect(first.hasEnded).toBe(false)
@@ -234,6 +245,12 @@ describe('a call', () => {
         2000,
       ),
     ).toEqual({ ran: true, value: 2 })
+  })
+
+  it('gives its work a lock that can be read through a Proxy', async () => {
+    const { fleet, a } = await twoReplicas()
+    const call = a.lock('x', (lock) => new Proxy(lock, {}).token === lock.token)
+    expect(await fleet.settle(call, 50)).toBe(true)
   })
 
   it('leaves a lock that is no longer valid, and whose fence names the stored election', async () => {

@@ -5,6 +5,22 @@ import { pause } from '../../waiting/pause.ts'
 
 const LEASE_MS = 10_000
 
+it('tells a single attempt that the lock is held back, if a long lease outlasts that attempt', async () => {
+  const { clock, server, start, within, lead } = scene()
+  await lead(start('job', 10 * LEASE_MS))
+  const { backend } = start('a', LEASE_MS)
+  const shop = createMandate({ name: 'shop', backend, candidate: { id: 'a' }, logger: false })
+  await within(20 * LEASE_MS, shop.acquireLock('own'))
+  server.promote(0)
+  await clock.advanceAsync(LEASE_MS / 2)
+  await expect(
+    within(
+      4 * LEASE_MS,
+      shop.tryLock('x', () => 1),
+    ),
+  ).rejects.toThrow(/holds it back/)
+})
+
 describe.each([
   ['with the answer to its bid', 0, {}],
   ['before its bid', 0.4 * LEASE_MS, {}],

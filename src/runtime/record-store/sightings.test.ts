@@ -76,6 +76,26 @@ describe('calls that each wait for less than a lease', () => {
   })
 })
 
+describe('a short wait', () => {
+  it("hears of the holder while a tryLock() of its process waits for that holder's renewal", async () => {
+    const { holder, shop, run } = world()
+    await run(holder.shop.acquireLock('import'))
+    const calls = [shop.tryLock('import', () => 1), shop.lock('import', () => 1, { waitMs: 200 })]
+    expect(await run(Promise.allSettled(calls))).toMatchObject([
+      { value: { ran: false } },
+      { reason: { code: 'TIMEOUT' } },
+    ])
+  })
+
+  it('does not blame lost data if its process is only waiting for the next round', async () => {
+    const { clock, shop, run } = world()
+    const own = await run(shop.acquireLock('import'))
+    await clock.advanceAsync(3 * LEASE_MS)
+    await run(own.release())
+    await expect(run(shop.lock('import', () => 1, { waitMs: 200 }))).rejects.toThrow(/in rounds/)
+  })
+})
+
 describe('the memory of sightings', () => {
   const terms = { incarnation: '1', leaseMs: 1, transitions: 1, exclusivity: 'time', metadata: {} } as const
   const heldBy = (holder: string) => {
