@@ -95,6 +95,8 @@ export class RecordedHistory implements LeaderHistory {
   readonly #held = new Set<Held>()
   /** The leader of each token, by election. */
   readonly #tokens = new Map<string, Map<bigint, string>>()
+  /** The greatest token of each election. A job adds one with every run, so searching for it would slow long tests down. */
+  readonly #newest = new Map<string, bigint>()
   /** The newest token that each resource accepted. */
   readonly #accepted = new Map<string, bigint>()
   readonly #leases: Lease[] = []
@@ -218,13 +220,14 @@ export class RecordedHistory implements LeaderHistory {
   #tokenIsNew({ candidateId, electionName, token, exclusivity }: Leadership): void {
     const tokens = this.#tokens.getOrInsertComputed(electionName, () => new Map<bigint, string>())
     const owner = tokens.get(token)
-    const newest = [...tokens.keys()].reduce((max, one) => (one > max ? one : max), -1n)
+    const newest = this.#newest.get(electionName) ?? -1n
     if (owner !== undefined) {
       this.#violated(`token ${token} of '${electionName}' was ${owner}'s, and is ${candidateId}'s`)
     } else if (exclusivity === 'time' && token < newest) {
       this.#violated(`${candidateId} leads '${electionName}' with ${token}, after ${newest}`)
     }
     tokens.set(token, candidateId)
+    if (token > newest) this.#newest.set(electionName, token)
   }
 
   #oneIsValid(election: string): void {
