@@ -107,6 +107,26 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     expect(await problems()).toEqual([])
   })
 
+  test('is a problem soon after a health check that has failed with it passes again', async () => {
+    const { fleet, problems, read } = setUp(onDatabase)
+    let [isHealthy, load] = [true, working as () => string[] | Promise<string[]>]
+    const shop = fleet.application('a', { candidate: { health: () => isHealthy } })
+    shop.spread(
+      'tenants',
+      () => load(),
+      (_, { lost }) => lost,
+    )
+    await fleet.pass(10_000)
+    isHealthy = false
+    await fleet.pass(MINUTE_MS)
+    load = failing
+    await fleet.pass(MINUTE_MS)
+    expect((await read('shop')).spreads[0]?.health.cause).toBe('unhealthy')
+    isHealthy = true
+    await fleet.pass(20_000)
+    expect(await problems()).toEqual(CANNOT_LOAD)
+  })
+
   test('explains a spread that has never started, and its report goes with its replica', async () => {
     const { fleet, shop, problems, read } = withLoader(failing)
     await fleet.pass(MINUTE_MS)

@@ -30,7 +30,8 @@ export async function publishReport(
       await leadSideElection(reporter, report, over)
     } catch (error) {
       if (isMandateError(error, 'CLOSED')) return
-      if (!isTransient(error)) pauseMs = AFTER_REFUSAL_MS
+      // The replica's report of a failing health check may be in the way, and can end at any moment.
+      if (!isTransient(error) && !isMandateError(error, 'DUPLICATE_ID')) pauseMs = AFTER_REFUSAL_MS
       if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED')) {
         const missing = `permissions on the election '${failureElectionName(reporter.name)}'`
         const failing = 'failingSince' in report() ? 'work' : 'health check'
