@@ -110,7 +110,10 @@ export const LOCK_PROGRAMS: Readonly<Record<string, (stage: Stage) => Promise<vo
       return { call }
     }
     const ofLock = await shop.lock('outer', () => leave('inner'))
-    shop.every('sync', '1h', async () => left.resolve(Promise.all([ofLock.call, (await leave('mail')).call])))
+    shop.every('sync', '1h', async () => {
+      const ofJob = await leave('mail')
+      left.resolve(Promise.all([ofLock.call, ofJob.call]))
+    })
     expect(await left.promise).toEqual([false, false])
   },
 
