@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { recording } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
+import { createMandate } from '../../app/index.ts'
 import type { SyncRequest } from './election-table.ts'
 
 /** `a` leads `job`, whose row has just been locked. */
@@ -130,4 +131,16 @@ describe('a candidate for a vacant election', () => {
     server.locked.clear()
     expect((await within(250, campaign)).isValid()).toBe(true)
   })
+})
+
+it('names an open transaction as a reason why the lock of a lost holder is not granted', async () => {
+  const { server, start, within } = scene()
+  const [a, b] = [start('a'), start('b')]
+  const open = ({ id, backend }: typeof a) =>
+    createMandate({ name: 'shop', backend, candidate: { id }, logger: false })
+  const former = await within(LEASE_MS, open(a).acquireLock('x'))
+  server.locked.add(former.electionName)
+  a.cut()
+  const call = open(b).lock('x', () => undefined, { waitMs: 2 * LEASE_MS })
+  await expect(within(5 * LEASE_MS, call)).rejects.toThrow(/no known holder.*open transaction/)
 })
