@@ -119,6 +119,21 @@ describe.each<[string, Begin]>([
   })
 })
 
+it('calls endless work "work" if it throws after a loss, because the author of a loop knows no onElected', async () => {
+  const { cluster, replica } = world()
+  const { election, process } = replica('a')
+  async function onElected({ lost }: Leadership): Promise<void> {
+    await lost
+    throw new Error('the write was refused')
+  }
+  void election.start({ onElected, endless: true })
+  await cluster.until(() => election.leadership?.isValid() === true)
+  process.disconnect()
+  await cluster.advance(30_000)
+  const reports = process.failures.filter(({ error }) => messageOf(error) === 'the write was refused')
+  expect(reports).toMatchObject([{ during: "work of election 'feed'" }])
+})
+
 describe('after five quick failures', () => {
   it.each<[endless: boolean, ...Step, attempt: number, backOff: string]>([
     [true, 'returns', 9999, 6, 'goes on'],
