@@ -14,6 +14,7 @@ export function releaseOf(election: string, metadata: Metadata): string {
   return `release of ${lockIn(metadata) ?? `election '${election}'`}`
 }
 
-function lockIn({ [LOCK_NAME_KEY]: name }: Metadata): string | undefined {
+/** Undefined unless the metadata is that of a lock. */
+export function lockIn({ [LOCK_NAME_KEY]: name }: Metadata): string | undefined {
   return name === undefined ? undefined : `lock ${JSON.stringify(name)}`
 }

@@ -1,4 +1,5 @@
 /** An open transaction holds the row of an election, so that writes to it are skipped. */
+import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { recording } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
@@ -143,4 +144,19 @@ it('names an open transaction as a reason why the lock of a lost holder is not g
   a.cut()
   const call = open(b).lock('x', () => undefined, { waitMs: 2 * LEASE_MS })
   await expect(within(5 * LEASE_MS, call)).rejects.toThrow(/no known holder.*open transaction/)
+})
+
+it('a caller that first meets a lock when an open transaction blocks it is told so, and the log names the lock', async () => {
+  const { server, start, within } = scene()
+  const { id, backend, reports } = start('a')
+  const shop = createMandate({ name: 'shop', backend, candidate: { id }, logger: false })
+  server.locked.add(
+    await within(
+      LEASE_MS,
+      shop.lock('x', ({ electionName }) => electionName),
+    ),
+  )
+  const call = shop.lock('x', () => undefined, { waitMs: 2 * LEASE_MS })
+  await expect(within(5 * LEASE_MS, call)).rejects.toThrow(/no known holder.*open transaction/)
+  expect(inspect(reports)).toContain('nobody holds the lock "x"')
 })
