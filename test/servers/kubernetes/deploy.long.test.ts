@@ -232,7 +232,7 @@ it('a pod of every shipped template is admitted under the restricted Pod Securit
       tried.push(file)
     }
   expect(tried).toEqual(
-    expect.arrayContaining(['sidecar/deployment.yaml', 'replicas/statefulset.yaml', '--jobs']),
+    expect.arrayContaining(['sidecar/deployment.yaml', 'embedded-cluster/statefulset.yaml', '--jobs']),
   )
 })
 
