@@ -64,6 +64,8 @@ const record = {
   },
 } satisfies Required<FieldsOf<JobRecord>>
 
+const scheduled = { tick: true, startedAt: true } as const
+
 const job = {
   ...record,
   name: true,
@@ -71,6 +73,7 @@ const job = {
   schedule: { text: true, timezone: true },
   pending: true,
   triggeredAt: true,
+  scheduled: scheduled,
   overdueAt: true,
   refusal: { replica: true, error: true },
   readFailure: true,
@@ -207,7 +210,12 @@ export const commandFields = {
     ok: true,
     checks: { name: true, ok: true, found: true, fix: true } satisfies FieldsOf<Check>,
   },
-  job: { action: true, name: true, outcome: true, job: { ...record, overdueAt: true } },
+  job: {
+    action: true,
+    name: true,
+    outcome: true,
+    job: { ...record, scheduled: scheduled, overdueAt: true, isForgotten: true },
+  },
   spread: { action: true, name: true, outcome: true },
   resign: handover,
   transfer: handover,
