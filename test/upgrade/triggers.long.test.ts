@@ -49,11 +49,13 @@ it.for(storesOf(previousVersion).filter((store) => store === 'postgres' || store
     }
 
     expect(failures, `of ${calls} calls`).toEqual([])
+    const runsSoFar = () => deployment.replicas.flatMap((replica) => replica.reports('run'))
+    // A record's `startedAt` may precede a call that has joined its trigger, so this asks when the work itself began.
     for (const [job, calledAt] of latestCalls) {
-      const startedAt = async () => (await running[0]!.call('last', job))?.startedAt
-      await expect.poll(startedAt, SLOWLY).toBeGreaterThanOrEqual(calledAt)
+      const beganAt = () => Math.max(...runsSoFar().flatMap((run) => (run.job === job ? run.beganAt : [])))
+      await expect.poll(beganAt, SLOWLY).toBeGreaterThanOrEqual(calledAt)
     }
-    const runs = deployment.replicas.flatMap((replica) => replica.reports('run')).map(({ tick }) => tick)
+    const runs = runsSoFar().map(({ tick }) => tick)
     expect(runs).toEqual([...new Set(runs)])
     expect(deployment.logs).not.toContain('did not accept')
   },
