@@ -80,14 +80,14 @@ describe('the callers of one process', () => {
     const { fleet, backend, a } = await twoReplicas({ onDatabase: false })
     const first = hold(a, 'x')
     const second = a.lock('x', (lock) => ({ token: lock.token, isStopped: lock.signal.aborted }))
-    const { electionName: election, signal } = await fleet.settle(first.begun, 3)
-    signal.addEventListener('abort', first.finish)
-    // Only an operator knows the token, or the turn would end anyway.
+    // The first holder reads neither its token nor its signal, or the turn would end anyway.
+    const { electionName: election } = await fleet.settle(first.begun, 3)
     const state = await fleet.settle(createElection({ name: election, backend }).current(), 3)
     const token = state.type === 'led' ? state.leader.token : 0n
     void backend.requestHandover!({ election, token, to: null }, {}).catch(() => undefined)
-    await expect(fleet.settle(first.call, 200)).rejects.toMatchObject({ code: 'LOCK_INTERRUPTED' })
-    const next = await fleet.settle(second)
+    await fleet.pass(3)
+    first.finish()
+    const next = await fleet.settle(second, 200)
     expect([next.token > token, next.isStopped]).toEqual([true, false])
     expect(fleet.reported('LEADERSHIP_LOST')).toEqual([])
   })
