@@ -107,7 +107,7 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     expect(await problems()).toEqual([])
   })
 
-  test('is a problem soon after a health check that has failed with it passes again', async () => {
+  test('is a problem soon after its replica has recovered from a failing health check', async () => {
     const { fleet, problems, read } = setUp(onDatabase)
     let [isHealthy, load] = [true, working as () => string[] | Promise<string[]>]
     const shop = fleet.application('a', { candidate: { health: () => isHealthy } })
