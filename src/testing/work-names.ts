@@ -1,6 +1,7 @@
 /** Lets a test name a leadership as the application does, instead of by the name under which it is stored. */
 import { isFailureElection } from '../contract/failure-names.ts'
-import { belongsToLocks, isLockElection, lockElectionName } from '../contract/lock-names.ts'
+import { belongsToLocks, lockElectionName } from '../contract/lock-names.ts'
+import { isStoredAsLock } from '../input/lock-election.ts'
 import { storedNameOf } from '../contract/members.ts'
 import { spreadOfElection } from '../contract/spread-names.ts'
 import { jobElection } from '../jobs/format/names.ts'
@@ -13,6 +14,6 @@ export function electionsOf(name: string): (election: string) => boolean {
 
 /** False for the elections that Mandate holds for its own purposes. A spread's slot counts only once it has a key. */
 export function leadsWork(election: string): boolean {
-  if (belongsToLocks(election)) return isLockElection(election)
+  if (belongsToLocks(election)) return isStoredAsLock(election)
   return !isFailureElection(election) && spreadOfElection(election) === undefined
 }

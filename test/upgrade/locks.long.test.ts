@@ -1,6 +1,6 @@
 /** The locks of the checkout beside replicas of an earlier release. */
 import { beforeAll, it } from 'vitest'
-import { isLockElection } from '../../src/contract/lock-names.ts'
+import { isStoredAsLock } from '../../src/input/lock-election.ts'
 import { Deployment, SLOWLY } from './deployment.ts'
 import { built, checkout, previousVersion, promisedVersions, type Build } from './releases.ts'
 import { storesOf, TEST_OPTIONS, type Store } from './stores.ts'
@@ -107,7 +107,7 @@ it.for(tested('postgres', 'redis'))(
     const unswept = async () =>
       (await sweeper.call('listElections'))
         .map(({ name }) => name)
-        .filter((name) => name === 'churn' || isLockElection(name))
+        .filter((name) => name === 'churn' || isStoredAsLock(name))
     await expect.poll(unswept, { ...SLOWLY, interval: 1000 }).toEqual([held.electionName])
 
     await expect

@@ -1,15 +1,15 @@
 /** The errors for a row that an open transaction holds. */
-import { lockIn } from '../../contract/titles.ts'
+import { lockTitleIn } from '../../contract/titles.ts'
 import { MandateError } from '../../errors.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 
 export function lockedRow({ election, metadata }: Claim): MandateError {
-  const message = `an open transaction holds the row of the ${lockIn(metadata) ?? `election '${election}'`}`
+  const message = `an open transaction holds the row of the ${lockTitleIn(metadata) ?? `election '${election}'`}`
   return new MandateError('BACKEND_UNAVAILABLE', message, {}, { kind: 'locked' })
 }
 
 export function blockedTakeover({ election, metadata }: Claim): Error {
-  const lock = lockIn(metadata)
+  const lock = lockTitleIn(metadata)
   const [vacancy, last] =
     lock === undefined ? [`leads '${election}'`, 'leader'] : [`holds the ${lock}`, 'holder']
   return new Error(

@@ -1,5 +1,5 @@
 import type { ObserveEvents } from '../../contract/backend.ts'
-import { isLockElection } from '../../contract/lock-names.ts'
+import { isStoredAsLock } from '../../input/lock-election.ts'
 import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import type { NamedRow } from './election-table.ts'
 import type { DatabaseContext } from './context.ts'
@@ -27,7 +27,7 @@ export function observe(context: DatabaseContext, name: string, on: ObserveEvent
     if (unsureMs > 0) return unsureMs
     if (aliveMs === 0) {
       updates.vacant()
-      if (!isLockElection(name)) return Infinity
+      if (!isStoredAsLock(name)) return Infinity
       // The win of a lock may not be announced.
       if (vacancy?.token !== row.token) vacancy = { token: row.token, sinceMs: nowMs }
       return lockPollMs(context, vacancy.sinceMs)

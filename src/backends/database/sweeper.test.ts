@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Adapter, ModelProcess } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
-import { isLockElection } from '../../contract/lock-names.ts'
+import { isStoredAsLock } from '../../input/lock-election.ts'
 import { Locks } from '../../locks/locks.ts'
 import { BATCH_MAX } from './election-table.ts'
 import { isStandby, memoName, TOKEN_FLOOR } from './row-names.ts'
@@ -66,7 +66,7 @@ describe('a sweep', () => {
       await within(LEASE_MS / 4, Promise.all(calls).then(close))
       await clock.advanceAsync(11 * LEASE_MS)
     }
-    expect([...server.rows.keys()].filter(isLockElection)).toHaveLength(2 * BATCH_MAX)
+    expect([...server.rows.keys()].filter(isStoredAsLock)).toHaveLength(2 * BATCH_MAX)
   })
 
   describe('by short sessions', () => {

@@ -1,7 +1,7 @@
 /** The znode of one candidacy. Each call makes one attempt, and picks up whatever an earlier attempt left behind. */
 import { electionPath, ownPath } from '../../clients/zookeeper/layout.ts'
 import type { Metadata } from '../../contract/backend.ts'
-import { isLockElection } from '../../contract/lock-names.ts'
+import { isStoredAsLock } from '../../input/lock-election.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { newGuid } from './dialects.ts'
 import type { ZooKeeperHost } from './host.ts'
@@ -93,7 +93,7 @@ export class CandidateNode {
     if (node === undefined) return 'absent'
     const deleting = client.delete(node.path)
     // The servers remove only 10,000 empty containers a minute, which locks can outrun. This fails if another waits.
-    if (isLockElection(this.#election))
+    if (isStoredAsLock(this.#election))
       void client.delete(electionPath(this.#election)).catch(() => undefined)
     try {
       await deleting

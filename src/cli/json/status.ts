@@ -1,6 +1,6 @@
 /** The result of `mandate status --json`. */
 import { isUnlisted } from '../../contract/failure-names.ts'
-import { isLockElection } from '../../contract/lock-names.ts'
+import { isStoredAsLock } from '../../input/lock-election.ts'
 import { stopTimeOf, type JudgedElection } from '../../diagnosis/election-problems.ts'
 import { foldSpreads, type SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { StatusFindings } from '../diagnosis/status-text.ts'
@@ -12,7 +12,7 @@ export function statusJson(findings: StatusFindings) {
     name === undefined
       ? foldSpreads(contents.elections).elections.filter((each) => !isUnlisted(each.name))
       : contents.elections.filter((each) =>
-          each.name === name ? each.state !== 'vacant' || spreads.length === 0 : !isLockElection(each.name),
+          each.name === name ? each.state !== 'vacant' || spreads.length === 0 : !isStoredAsLock(each.name),
         )
   return {
     at,
