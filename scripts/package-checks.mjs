@@ -127,7 +127,7 @@ const LOAD_HOOK = `
   }`
 
 /** Jobs reject an invalid cron expression synchronously, so they cannot load its parser lazily. */
-const EAGER_PACKAGES = { 'mandate/jobs': ['croner'], 'mandate/app': ['croner'] }
+const EAGER_PACKAGES = { mandate: ['croner'], 'mandate/jobs': ['croner'], 'mandate/app': ['croner'] }
 
 /** `import 'mandate'` (and each other entry point) loads only files of the package itself, and prints nothing. */
 export function checkNoThirdParty(root, { consumer, installed }) {

@@ -10,7 +10,7 @@ import { contenders, type Engine } from './contenders.ts'
 import { Meter } from './meter.ts'
 // The public `createElection` would elect nobody on a drained machine.
 import { createElection } from '../../src/election/election.ts'
-import { isMandateError } from '../../src/index.ts'
+import { isMandateError } from '../../src/errors.ts'
 import type { LeadershipOf } from '../../src/index.ts'
 import { monotonicMs } from '../../src/cli/peers/commands/demo/leadership-spans.ts'
 import { printError } from '../../src/cli/terminal/streams.ts'

@@ -53,7 +53,7 @@ describe('the import checker lets pass', () => {
     ['cli/commands/status.ts', 'backends/raft.ts', 'no'],
     ['cli/peers/commands/members.ts', 'embedded/drivers/embedded/missing-quorum.ts', 'yes'],
     ['observability/metrics.ts', 'contract/backend.ts', 'yes'],
-    ['index.ts', 'system/clock.ts', 'yes'],
+    ['create-election.ts', 'system/clock.ts', 'yes'],
     ['index.ts', '../simulator/run.ts', 'no'],
     ['cli/main.ts', '../simulator/run.ts', 'no'],
     ['cli/commands/index.ts', '../simulator/run.ts', 'yes'],
@@ -165,7 +165,7 @@ describe('the rule over the whole repository', () => {
     const paths = Object.keys(LAYERS).map((layer) => {
       if (layer === 'simulator') return 'simulator/run.ts'
       if (layer === 'engines') return 'src/backends/raft.ts'
-      if (layer === 'index' || layer === 'errors') return `src/${layer}.ts`
+      if (['index', 'create-election', 'errors'].includes(layer)) return `src/${layer}.ts`
       return layer === 'channels' || layer === 'metrics'
         ? `src/observability/${layer}.ts`
         : `src/${layer}/x.ts`

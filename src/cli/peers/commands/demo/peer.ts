@@ -7,7 +7,7 @@ import type { RaftBackend } from '../../../../backends/raft.ts'
 // The public `createElection` would elect nobody on a drained machine.
 import { createElection } from '../../../../election/election.ts'
 import { segmentedFile } from '../../../../fencing/segmented-file.ts'
-import { isMandateError } from '../../../../index.ts'
+import { isMandateError } from '../../../../errors.ts'
 import type { Election, Leadership } from '../../../../index.ts'
 import { printError } from '../../../terminal/streams.ts'
 import type { PeerCommand, PeerConfig, PeerEvent, Validity } from './events.ts'
