@@ -1,5 +1,5 @@
 import { Queue, Worker } from 'bullmq'
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { redis } from 'mandate/redis'
 
 const url = process.env.REDIS_URL ?? 'redis://127.0.0.1:6379'

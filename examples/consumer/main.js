@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import Fastify from 'fastify'
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import WebSocket from 'ws'
 import { backend } from '../backend.js'
 

@@ -1,4 +1,4 @@
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
 const shop = createMandate({ name: 'cron', backend, signal: shutdownSignal() })

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { nextTick } from 'mandate/jobs'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'

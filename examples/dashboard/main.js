@@ -1,6 +1,6 @@
 import { once } from 'node:events'
 import express from 'express'
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 import { password, requireLogin } from './login.js'
 

@@ -1,4 +1,4 @@
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { memory } from 'mandate/memory'
 import { postgres } from 'mandate/postgres'
 

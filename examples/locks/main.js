@@ -2,7 +2,7 @@ import { readFile, rename, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createMandate, isMandateError, shutdownSignal } from 'mandate/app'
+import { createMandate, isMandateError, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
 const signal = shutdownSignal()

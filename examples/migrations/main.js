@@ -1,4 +1,4 @@
-import { createMandate } from 'mandate/app'
+import { createMandate } from 'mandate'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
 

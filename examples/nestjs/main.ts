@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Controller, Injectable, Logger, Module, Post } from '@nestjs/common'
 import type { OnApplicationBootstrap, OnApplicationShutdown, OnModuleDestroy } from '@nestjs/common'
 import { NestFactory } from '@nestjs/core'
-import { createMandate } from 'mandate/app'
+import { createMandate } from 'mandate'
 import { backend } from '../backend.js'
 
 /** Stands for anything that jobs and requests need and that closes on shutdown, such as the pool of your ORM. */

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createMandate } from 'mandate/app'
+import { createMandate } from 'mandate'
 import { backend } from '../backend.js'
 import { handleShutdown } from './shutdown.js'
 

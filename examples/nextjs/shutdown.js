@@ -1,7 +1,7 @@
 // Start Next.js with NEXT_MANUAL_SIG_HANDLE=true, or it exits before a running job has finished.
 import { subscribe } from 'node:diagnostics_channel'
 import { once } from 'node:events'
-import { shutdownSignal } from 'mandate/app'
+import { shutdownSignal } from 'mandate'
 
 /** Returns a signal that aborts on SIGTERM or SIGINT. The process then finishes its requests, awaits `close` and exits. */
 export function handleShutdown(close) {

@@ -1,4 +1,4 @@
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
 // systemd signals all processes, and the primary passes its signal on. The second one must not end this worker.

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import cron from 'node-cron'
 import { backend } from '../backend.js'
 

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises'
-import { createMandate } from 'mandate/app'
+import { createMandate } from 'mandate'
 import { backend } from '../backend.js'
 
 // The loop has no work of its own. It only marks the instance that runs the queue.

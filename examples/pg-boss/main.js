@@ -1,4 +1,4 @@
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { postgres } from 'mandate/postgres'
 import { PgBoss } from 'pg-boss'
 

@@ -1,4 +1,4 @@
-import { createMandate, shutdownSignal } from 'mandate/app'
+import { createMandate, shutdownSignal } from 'mandate'
 import { backend } from '../backend.js'
 
 /** Any part of an application that must run in one replica: a poller, a consumer, a scheduler. */

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict'
-import type { Backend } from 'mandate'
-import { createMandate } from 'mandate/app'
+import { createMandate, type Backend } from 'mandate'
 import { testCluster, type TestCluster } from 'mandate/testing'
 
 // The application.

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import { createMandate, type Mandate } from 'mandate/app'
+import { createMandate, type Mandate } from 'mandate'
 import { testCluster } from 'mandate/testing'
 
 // The application.

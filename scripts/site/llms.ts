@@ -8,7 +8,7 @@ import { apiOf, examplesOf, manualOf, type Section } from './sidebar.ts'
 const HEADING = `# Mandate
 
 > Leader election for Node.js and TypeScript. One of your replicas runs a loop or a cron job, or holds a lock, and
-> another takes over when it stops. Applications start with \`createMandate()\` from \`mandate/app\` and one backend.
+> another takes over when it stops. Applications start with \`createMandate()\` from \`mandate\` and one backend.
 `
 
 /** `address` is that of the site, or only its path, and ends with a slash. */
