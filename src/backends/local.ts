@@ -17,6 +17,8 @@ import { warningOnce } from '../runtime/option-warnings.ts'
 import { COMMON_RULES, type CommonOptions } from '../contract/common-options.ts'
 import { backendOptions, storeTiming } from '../runtime/common-options.ts'
 
+export type { Backend } from '../contract/backend.ts'
+
 export interface LocalOptions extends CommonOptions {
   /**
    * A path that is the same for all candidates, such as `/run/billing`. It must be on a local disk or in memory. The

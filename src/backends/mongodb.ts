@@ -11,6 +11,7 @@ import type { DatabaseOptions } from './database/define-database.ts'
 import type { MongodbDatabase } from './mongodb/clients.ts'
 import { MongodbTable } from './mongodb/table.ts'
 
+export type { Backend } from '../contract/backend.ts'
 export type { UrlProvider } from './database/url-source.ts'
 export type { MongodbClient, MongodbDatabase, MongodbDb } from './mongodb/clients.ts'
 

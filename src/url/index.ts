@@ -17,6 +17,8 @@ import { isEmbedded, type BackendDescription } from './description.ts'
 import { present } from './fields.ts'
 import { createBuiltIn, describeUrl } from './kinds.ts'
 
+export type { Backend } from '../contract/backend.ts'
+
 export interface BackendUrlOptions extends Pick<EnvironmentOptions, 'onBackgroundFailure' | 'logger'> {
   /**
    * Which peer of an embedded cluster this process is, like `--self`. Other backends ignore it.
