@@ -49,8 +49,8 @@ async function mandate(t, args, expectedCode = 0) {
   return started.output
 }
 
-await test("the README's program runs in one process, and continues in another", async (t) => {
-  const [{ lines }] = snippetsOf(readFileSync(join(root, 'README.md'), 'utf8'))
+await test("the README's program without a server runs in one process, and continues in another", async (t) => {
+  const [, { lines }] = snippetsOf(readFileSync(join(root, 'README.md'), 'utf8'))
   const program = ['--input-type=module', '--eval', lines.join('\n')]
   const first = start(t, ...program)
   await printed(first, /sending invoices/)

@@ -1,5 +1,5 @@
-// Runs the README's first program as a newcomer would. It has to outlive a lease, because a runtime on which the
-// renewal fails passes every shorter test.
+// Runs the README's program that needs no server, as a newcomer would. It has to outlive a lease, because a runtime
+// on which the renewal fails passes every shorter test.
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
@@ -20,8 +20,8 @@ export async function readmeOutlivesLease(
   env: Readonly<Record<string, string>> = {},
 ): Promise<void> {
   const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-  const source = /^```ts\n(.*?)^```/ms.exec(readme)?.[1] ?? ''
-  if (!FOLDER.test(source)) throw new Error("the README's first program does not use local()")
+  const source = readme.match(/(?<=^```ts\n).*?(?=^```)/gms)?.find((code) => FOLDER.test(code))
+  if (source === undefined) throw new Error('no program of the README uses local()')
   const cwd = mkdtempSync(join(project, 'readme-'))
   writeFileSync(join(cwd, 'leader.mjs'), source.replace(FOLDER, JSON.stringify(join(cwd, 'demo'))))
 

@@ -41,12 +41,27 @@ const readme = [...readFileSync(join(root, 'README.md'), 'utf8').matchAll(/^```t
 )
 const tutorial = (heading: string) => documentedCode('start/getting-started', heading)
 
-it('the README has two programs, and the tutorial begins with the first, which the smoke test runs', () => {
-  expect(readme).toEqual([tutorial('## Run a loop on one replica'), expect.any(String)])
+it('the README has two programs, and the tutorial begins with the second, which the smoke test runs', () => {
+  expect(readme).toEqual([expect.any(String), tutorial('## Run a loop on one replica')])
+})
+
+const readmeProgram = `import pg from 'pg'
+  const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL, allowExitOnIdle: true })
+  async function relayOutbox(signal) {
+    console.log('relaying')
+    await new Promise((resolve) => signal.addEventListener('abort', resolve))
+  }
+  const refreshToken = () => console.log('refreshed')
+  ${readme[0]}`
+
+it("one replica of the README's program runs its loop, and each gets the lock", async () => {
+  const replicas = startReplicas(saved('shop.mjs', readmeProgram), 2, { DATABASE_URL: server.url })
+  await expect.poll(() => replicas.lines().toSorted(), SLOWLY).toEqual(['refreshed', 'refreshed', 'relaying'])
+  await replicas.stop()
 })
 
 it.each([
-  ['the README', readme[1]!],
+  ['the README', readmeProgram],
   ['the tutorial', tutorial('## Run a nightly job on PostgreSQL') + tutorial("## Protect the job's writes")],
 ])('the fenced job of %s commits, and its replicas exit after SIGTERM', async (_page, code) => {
   const replicas = startReplicas(saved('nightly.mjs', code), 2, { DATABASE_URL: server.url })
