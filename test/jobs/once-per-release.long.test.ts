@@ -6,7 +6,7 @@ import { documentedCode, importWithSources } from '../conformance/documented-exa
 
 const BUILT_AT = new Date('2027-03-01T02:00:00Z')
 
-const recipe = documentedCode('start/faq', '### How do I run a job immediately, or at startup?')
+const recipe = documentedCode('start/faq', '### How do I run something once for each release?')
 const { start } = await importWithSources<{
   start: (
     shop: Mandate,
