@@ -21,7 +21,7 @@ import type {
   SessionRequest,
   SessionTicket,
 } from '../../contract/backend.ts'
-import type { Lingering } from '../../contract/lingering.ts'
+import type { CostlySession } from '../../contract/costly-session.ts'
 import type { Instant } from '../../seams/clock.ts'
 import { orAborted } from '../../waiting/abort.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
@@ -51,13 +51,13 @@ export interface ManagedSessionOptions {
   readonly timing: LeaseTiming
 }
 
-export class ManagedSession implements Session, Lingering {
+export class ManagedSession implements Session, CostlySession {
   readonly scope: string
   readonly ticket?: () => SessionTicket
   /** Undefined if each election has its own lease. */
   readonly onRenewed?: (listener: (renewal: Renewal) => void) => void
   readonly releaseAtExit: (() => void) | undefined
-  readonly linger: Lingering['linger']
+  readonly keepUnreferenced: CostlySession['keepUnreferenced']
   readonly #options: ManagedSessionOptions
   readonly #driver: SessionDriver
   readonly #host: CandidacyHost
@@ -110,10 +110,10 @@ export class ManagedSession implements Session, Lingering {
     this.#driver = driver
     this.scope = driver.scope
     this.releaseAtExit = driver.releaseAtExit?.bind(driver)
-    if (driver.linger !== undefined)
-      this.linger = (giveUp) => {
+    if (driver.keepUnreferenced !== undefined)
+      this.keepUnreferenced = (giveUp) => {
         this.#renewals.unref()
-        driver.linger?.(giveUp)
+        driver.keepUnreferenced?.(giveUp)
       }
     this.#host = this.#hostOfCandidacies()
     if (grantedMs !== undefined) this.onRenewed = (listener) => void this.#renewalListeners.push(listener)

@@ -1,0 +1,35 @@
+/** Turns what a program gives the guard into fences, of which a list of locks has several. */
+import { invalidOption } from '../../input/invalid-option.ts'
+import { fenceOf, isKnownValid, type Fence, type FenceJson } from '../guard.ts'
+import { STALE_TOKEN } from './checks.ts'
+import { driverError } from './failures.ts'
+
+type TokenHolder = Parameters<typeof fenceOf>[0]
+
+/** A leadership, the run of a job, a lock, a list of locks, or a fence. */
+export type FenceSource = TokenHolder | { readonly locks: readonly TokenHolder[] } | Fence | FenceJson
+
+/**
+ * Every transaction checks a list's fences in the same order, or that of a former holder could deadlock with its
+ * successor's.
+ * @throws INVALID_OPTIONS
+ */
+export function fencesIn(source: FenceSource, toFence = fenceOf): readonly (Fence | FenceJson)[] {
+  if (isFence(source)) return [source]
+  if (!isList(source)) return [toFence(source)]
+  if (source.locks.length === 0) throw invalidOption('locks', 'an empty list', 'at least one lock')
+  const fences = [...new Set(source.locks)].map((lock) => toFence(lock))
+  return fences.sort((a, b) => (a.election < b.election ? -1 : 1))
+}
+
+/** The fence that an error is about: the one that it names, or else one that is no longer valid. */
+export function blamed(error: unknown, fences: readonly (Fence | FenceJson)[]): Fence | FenceJson {
+  const message = String(driverError(error, STALE_TOKEN)?.['message'])
+  const named = fences.find(({ election }) => message.endsWith(election))
+  return named ?? fences.find((fence) => !isKnownValid(fence)) ?? fences[0]!
+}
+
+const isFence = (source: FenceSource): source is Fence | FenceJson => 'scope' in Object(source)
+
+const isList = (source: FenceSource): source is Extract<FenceSource, { locks: unknown }> =>
+  'locks' in Object(source) && !('token' in source)
