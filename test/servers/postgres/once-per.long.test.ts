@@ -44,3 +44,23 @@ it('a start skips a healthy run with 0, and the quick restart of a killed one ex
     stderr: expect.stringContaining('that run was interrupted'),
   })
 })
+
+it.each([2, 12])('the replacement of a run that needs %i s to stop exits with 1', async (seconds) => {
+  const env = { MANDATE_BACKEND: (await newDatabase(server)).url }
+  const stage = new Stage()
+  onTestFinished(() => stage.close())
+  const script = `trap 'sleep ${seconds}; exit 143' TERM; echo ran; while :; do sleep 0.2; done`
+  const backup = ['run', 'backup', '--once-per', '1h', '--', 'sh', '-c', script]
+  const evicted = stage.start(backup, env)
+  await until(
+    () => evicted.stdout !== '',
+    'the command',
+    () => evicted.stderr,
+  )
+  evicted.kill('SIGTERM')
+  expect(await stage.finish(backup, env)).toMatchObject({
+    code: 1,
+    stdout: '',
+    stderr: expect.stringContaining('that run was interrupted'),
+  })
+})

@@ -4,9 +4,12 @@
  *
  * A renewal proves that the holder lives, and the databases and Kubernetes show renewals. On other stores, the holder has
  * to outlast the time in which the lease of a dead one would have ended.
+ *
+ * A holder whose command was told to stop is as good as dead, because its run will be recorded as interrupted.
  */
 import type { KubernetesBackend } from '../../../backends/kubernetes.ts'
 import type { Backend, Guarantee } from '../../../contract/backend.ts'
+import { askedToStopAt } from '../../../election/reports/stuck-report.ts'
 import type { Election } from '../../../index.ts'
 
 /** A lease ends a little late on every store. Consul takes up to twice as long, and a cluster may first elect its arbiter. */
@@ -38,7 +41,7 @@ export class RunHolder {
 
   /**
    * Looks at the election once more. False means that there is no proof yet, so call it again. `isKnownToLive` spares the
-   * wait for a renewal, but not the check that the holder still leads.
+   * wait for a renewal, but not the check that the holder still leads and is not stopping.
    */
   async lives(signal: AbortSignal, { isKnownToLive }: { readonly isKnownToLive: boolean }): Promise<boolean> {
     const { backend, election } = this.#place
@@ -46,6 +49,7 @@ export class RunHolder {
     const state = await election.current({ signal })
     if (state.type !== 'led' || !('token' in state.leader) || String(state.leader.token) !== this.token)
       return false
+    if (askedToStopAt(state.leader.metadata) !== undefined) return false
     if (isKnownToLive || backend.capabilities.heldBy === 'process') return true
     this.#firstSeenAtMs ??= backend.env.clock.monotonicMs()
     const hasRenewed = (await this.#hasLaterExpiry(signal)) ?? this.#hasLaterRenewTime()

@@ -30,7 +30,7 @@ test.each([
   ['a plain start', 'interrupted', 90, 1],
   ['a plain start', 'interrupted', null, 1],
   ['a plain start', 'failed', 110, 0],
-  ['a plain start', 'interrupted', 110, 0],
+  ['a plain start', 'interrupted', 110, 1],
   ['a retry', 'succeeded', 90, 0],
   ['a retry', 'interrupted', null, 'a run'],
   ['a retry', 'failed', 90, 'a run'],

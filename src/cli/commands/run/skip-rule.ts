@@ -74,13 +74,14 @@ function retryVerdict({ outcome, endedAt }: Run, start: Start): Verdict {
 
 /**
  * Without `--retry-failed`, nothing is repeated. But systemd or a Kubernetes Job starts a failed command again, and would
- * take exit code 0 for a success. So a start fails too if the run had gone wrong before that start began. The hosts of a
+ * take exit code 0 for a success. So a start fails too if the run had failed before that start began. The hosts of a
  * crontab begin together, and exit with 0 however quickly the run fails.
+ *
+ * The time of an interruption does not matter, because a Job starts the next pod while the evicted one is still stopping.
  */
 function plainVerdict({ outcome, endedAt }: Run, start: Start): Verdict {
-  const hasGoneWrong = outcome === 'failed' || outcome === 'interrupted'
-  // The run of a holder that has crashed has no recorded end.
-  return hasGoneWrong && (endedAt ?? -Infinity) <= start.atMs ? 'fail' : 'skip'
+  if (outcome === 'interrupted') return 'fail'
+  return outcome === 'failed' && (endedAt ?? -Infinity) <= start.atMs ? 'fail' : 'skip'
 }
 
 function outcomeOf({ outcome, error }: Run): string {
