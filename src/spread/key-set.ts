@@ -1,5 +1,6 @@
 import { MandateError } from '../errors.ts'
 import { invalidOption, REDACTED } from '../input/invalid-option.ts'
+import { shownName } from '../redaction/shown-name.ts'
 import { SLOT_COUNT, slotOf } from './slots.ts'
 
 export const KEYS_MAX = 100_000
@@ -71,7 +72,7 @@ export class KeySet {
 export function checkKey(key: unknown, option: string): void {
   if (typeof key !== 'string') throw invalidOption(option, key, 'a string, such as String(id)')
   if (key === '' || key.length > KEY_LENGTH_MAX)
-    throw invalidOption(option, key.slice(0, 80), `1 to ${KEY_LENGTH_MAX} characters`)
+    throw invalidOption(option, shownName(key).slice(0, 80), `1 to ${KEY_LENGTH_MAX} characters`)
 }
 
 function tooMany(value: number): MandateError<'LIMIT_EXCEEDED'> {

@@ -7,10 +7,10 @@
 import type { Backend, Guarantee, Metadata } from '../../contract/backend.ts'
 import { failureElectionName } from '../../contract/failure-names.ts'
 import { lockIn, lockMetadata } from '../../contract/lock-names.ts'
+import { hideSecretsOfName, nameInMetadata } from '../../redaction/shown-name.ts'
 import { errorInMetadata, hideMetadataSecrets } from '../../redaction/stored-error.ts'
 import { createElection, type Election } from '../election.ts'
 import type { LeaderOf } from '../observe/leader.ts'
-import { storedKey } from './stuck-report.ts'
 
 export { failureElectionName } from '../../contract/failure-names.ts'
 
@@ -61,7 +61,7 @@ export function encodeFailureReport(
 export function encodeAbandonedWork(since: number, { key, lock, application }: WorkNames): Metadata {
   return {
     ...encodeFailureReport('the work still runs after a forced handover', since, 'abandoned'),
-    ...(key !== undefined && { [KEY]: storedKey(key) }),
+    ...(key !== undefined && { [KEY]: nameInMetadata(key) }),
     ...(lock !== undefined && application !== undefined && lockMetadata('', { application, lock })),
   }
 }
@@ -84,7 +84,7 @@ export function failureReportOf(leader: {
     replica,
     error: hideMetadataSecrets(error),
     since: Number(since),
-    ...(key !== undefined && { key }),
+    ...(key !== undefined && { key: hideSecretsOfName(key) }),
     ...lockIn('', metadata),
   }
 }

@@ -3,15 +3,14 @@
  * its own metadata, which needs no other permission and disappears with the release. The keys are a stored format.
  */
 import type { Metadata } from '../../contract/backend.ts'
-import { printable } from '../../input/control-characters.ts'
 import { mandateCommand, withFlags } from '../../input/shell-command.ts'
+import { hideSecretsOfName, nameInMetadata } from '../../redaction/shown-name.ts'
 
 const SINCE = 'mandate.stuckSince'
 const REMEDY = 'mandate.stuckRemedy'
 const KEY = 'mandate.stuckKey'
 const IS_COMMAND = 'mandate.stuckCommand'
 const ASKED = 'mandate.stoppingSince'
-const KEY_LENGTH_MAX = 100
 
 export interface StuckWork {
   /** When the work was told to stop, in ms since 1970 by its replica's clock. */
@@ -24,18 +23,11 @@ export interface StuckWork {
   readonly isCommand?: boolean | undefined
 }
 
-/** Some stores refuse control characters, or half of a surrogate pair. */
-export function storedKey(key: string): string {
-  return printable(key)
-    .slice(0, KEY_LENGTH_MAX)
-    .replaceAll(/\p{Surrogate}/gu, '')
-}
-
 export function encodeStuckWork({ since, canForce, key, isCommand }: StuckWork): Metadata {
   return {
     [SINCE]: String(Math.round(since)),
     [REMEDY]: canForce ? 'force' : 'restart',
-    ...(key !== undefined && { [KEY]: storedKey(key) }),
+    ...(key !== undefined && { [KEY]: nameInMetadata(key) }),
     ...(isCommand === true && { [IS_COMMAND]: 'true' }),
   }
 }
@@ -51,17 +43,17 @@ export function stuckWorkOf({
   return {
     since: Number(since),
     canForce: remedy === 'force',
-    key,
+    key: key && hideSecretsOfName(key),
     ...(isCommand === 'true' && { isCommand: true }),
   }
 }
 
-/** The metadata of a lock's holder that was told to stop at `since`, and is not stuck yet. */
+/** The metadata of a lock's holder or a crontab's command that was told to stop at `since`, and is not stuck yet. */
 export function encodeStopping(since: number): Metadata {
   return { [ASKED]: String(Math.round(since)) }
 }
 
-/** When the work was told to stop, in ms since 1970. A lock's holder says so at once, and other leaders when it is stuck. */
+/** When the work was told to stop, in ms since 1970. Most leaders say so only once it is stuck. */
 export function askedToStopAt(metadata: Metadata): number | undefined {
   const since = metadata[ASKED] ?? ''
   return /^\d{1,15}$/.test(since) ? Number(since) : stuckWorkOf(metadata)?.since
