@@ -21,11 +21,10 @@ async function nextInvoice(lock) {
 
 while (!signal.aborted) {
   try {
-    const number = await shop.lock('invoice-number', nextInvoice, { waitMs: 5000 })
-    console.log(`${process.pid} writes invoice ${number}`)
+    const result = await shop.tryLock('invoice-number', nextInvoice, { waitMs: 5000 })
+    console.log(result.ran ? `${process.pid} writes invoice ${result.value}` : 'somebody else holds the lock')
   } catch (error) {
-    if (isMandateError(error, 'TIMEOUT')) console.log('somebody else holds the lock')
-    else if (isMandateError(error, 'BACKEND_UNAVAILABLE')) console.log('the store is down')
+    if (isMandateError(error, 'BACKEND_UNAVAILABLE')) console.log('the store is down')
     else throw error
   }
   await sleep(200)

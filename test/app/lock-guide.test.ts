@@ -35,7 +35,7 @@ it('a token that can be refreshed only once is refreshed once, and stored althou
   expect([spent, store.grant.refreshToken]).toEqual([['first'], 'second'])
 })
 
-it('a handler answers 409 for a holder, and 503 in an outage', async () => {
+it('a handler answers 409 for a holder, and rejects in an outage', async () => {
   const fleet = testFleet()
   const backend = fleet.connect('a')
   const given = { shop: fleet.application('a', { backend }), pay: () => undefined }
@@ -43,7 +43,18 @@ it('a handler answers 409 for a holder, and 503 in an outage', async () => {
   const held = await fleet.settle(fleet.application('b').acquireLock('order:1'), 100)
   expect(await fleet.settle(Promise.all([checkout('1'), checkout('2')]), 7000)).toEqual([409, 200])
   fleet.store.faults.disconnect(backend)
-  expect(await fleet.settle(checkout('2'), 7000)).toBe(503)
+  await expect(fleet.settle(checkout('2'), 7000)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
+  await fleet.settle(held.release(), 100)
+})
+
+it('a handler does not answer 409 if it has paid, and then finds another lock busy', async () => {
+  const fleet = testFleet()
+  const shop = fleet.application('a')
+  const pay = (): Promise<void> => (fleet.log.push('paid'), shop.lock('stock', () => {}, { waitMs: 100 }))
+  const checkout = await recipe<(order: string) => Promise<number>>('## Tell a busy', 'checkout', { shop, pay })
+  const held = await fleet.settle(fleet.application('b').acquireLock('stock'), 100)
+  await expect(fleet.settle(checkout('1'), 1000)).rejects.toMatchObject({ code: 'TIMEOUT' })
+  expect(fleet.log).toEqual(['paid'])
   await fleet.settle(held.release(), 100)
 })
 
