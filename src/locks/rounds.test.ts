@@ -1,13 +1,16 @@
 /** Locks on a store that gives an election to the first bidder, and keeps every name. */
 import { describe, expect, it } from 'vitest'
 import { memory } from '../backends/memory.ts'
-import type { Backend } from '../contract/backend.ts'
+import type { Backend, LeaderRecord, ObserveEvents, Session } from '../contract/backend.ts'
+import { HELD_BACK_KEY } from '../contract/lock-names.ts'
+import { electionSettings } from '../election/options.ts'
 import { defineRecordStore } from '../runtime/record-store/define-record-store.ts'
 import { manualClock } from '../testing/manual-clock.ts'
 import { seededRandom } from '../testing/seeded-random.ts'
 import { pause } from '../waiting/pause.ts'
 import { Locks } from './locks.ts'
 import { NAMES_MAX } from './name-limit.ts'
+import { Rounds } from './rounds.ts'
 
 /** A record store with a watch, or one that is polled every 100 ms. */
 function recordWorld(isWatched: boolean) {
@@ -78,6 +81,22 @@ it('a process without rivals loses at most a quarter of its time to gaps', async
   })()
   await clock.advanceAsync(10_000)
   expect(holds).toBeGreaterThan(75)
+})
+
+it.each([
+  ['a holder ends', {}, false],
+  ['a winner that is held back does not end', { [HELD_BACK_KEY]: '' }, true],
+])('%s a single attempt that waits for the next round', async (_, metadata, mayBid) => {
+  const { clock, connect } = recordWorld(true)
+  const rounds = new Rounds(electionSettings({ name: 'shop', backend: connect('a') }))
+  const observe = (_election: string, events: ObserveEvents) => {
+    events.vacant()
+    events.led({ id: 'b', token: 1n, metadata } as LeaderRecord)
+    return { close: () => undefined }
+  }
+  const next = rounds.awaitNext('x', { observe } as unknown as Session, { isSingleAttempt: true })
+  await clock.advanceAsync(rounds.gapMs)
+  expect(await next).toBe(mayBid)
 })
 
 it('a store that keeps every name refuses further ones, whichever process has used the others', async () => {

@@ -59,6 +59,19 @@ describe('leaderHistory', () => {
     expect(seen.leading()).toEqual([b.leadership])
   })
 
+  // If each effect were compared with every later leadership, this test would time out.
+  it('finds the owner of an effect quickly after many leaderships', async () => {
+    const seen = history()
+    seen.elected(new Held('a', 1n, { electionName: 'relay' }).leadership)
+    for (let token = 2n; token < 20_000n; token++) {
+      const held = new Held('b', token)
+      seen.elected(held.leadership)
+      await held.loses()
+    }
+    for (let count = 0; count < 200_000; count++) seen.effect({ resource: 'ledger', token: 1n })
+    expect(seen.violations).toEqual([])
+  })
+
   it('detects two valid leaderships, both at an event and at the end', () => {
     const seen = history()
     seen.elected(new Held('a', 3n).leadership)

@@ -51,7 +51,10 @@ it('a handler does not answer 409 if it has paid, and then finds another lock bu
   const fleet = testFleet()
   const shop = fleet.application('a')
   const pay = (): Promise<void> => (fleet.log.push('paid'), shop.lock('stock', () => {}, { waitMs: 100 }))
-  const checkout = await recipe<(order: string) => Promise<number>>('## Tell a busy', 'checkout', { shop, pay })
+  const checkout = await recipe<(order: string) => Promise<number>>('## Tell a busy', 'checkout', {
+    shop,
+    pay,
+  })
   const held = await fleet.settle(fleet.application('b').acquireLock('stock'), 100)
   await expect(fleet.settle(checkout('1'), 1000)).rejects.toMatchObject({ code: 'TIMEOUT' })
   expect(fleet.log).toEqual(['paid'])

@@ -1,6 +1,7 @@
 import { it } from 'vitest'
 import { pause } from '../../src/waiting/pause.ts'
-import { LOCK_PROGRAMS, type Replica } from '../support/lock-programs.ts'
+import { LOCK_PROGRAMS } from '../support/lock-programs.ts'
+import type { Stage } from '../support/lock-stage.ts'
 import { testFleet } from './fleet.ts'
 
 const STEP_MS = 50
@@ -9,10 +10,10 @@ const LIMIT_MS = 120_000
 it.each(Object.entries(LOCK_PROGRAMS))('on memory(), %s', async (_, program) => {
   const fleet = testFleet()
   let count = 0
-  const replica = async (): Promise<Replica> => {
+  const replica: Stage['replica'] = async (options) => {
     const id = `replica-${++count}`
     const backend = fleet.connect(id)
-    const shop = fleet.application(id, { backend })
+    const shop = fleet.application(id, { ...options, backend })
     await shop.lock('warm', () => undefined)
     return { shop, backend, cut: () => fleet.store.faults.disconnect(backend) }
   }

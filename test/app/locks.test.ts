@@ -8,6 +8,7 @@ import { createDashboard } from '../../src/dashboard/index.ts'
 import { StoreReader } from '../../src/diagnosis/store-reader.ts'
 import { createElection } from '../../src/election/election.ts'
 import { fenceOf } from '../../src/fencing/guard.ts'
+import type { Clock } from '../../src/seams/clock.ts'
 import { pause } from '../../src/waiting/pause.ts'
 import { testFleet } from './fleet.ts'
 
@@ -245,6 +246,46 @@ describe('a call', () => {
         2000,
       ),
     ).toEqual({ ran: true, value: 2 })
+  })
+
+  it('that joins a campaign is not refused because of a holder that had gone before it was made', async () => {
+    const { fleet, backend, a, b } = await twoReplicas({ onDatabase: false })
+    fleet.store.faults.delayReplies(backend, 100)
+    // At some of these times, the first overdue caller's look at the holder has been answered, but has not arrived.
+    for (let releaseMs = 0; releaseMs < 500; releaseMs += 50) {
+      const name = `x-${releaseMs}`
+      const held = await fleet.settle(b.acquireLock(name), 20)
+      const earlier = [a.lock(name, () => 1), a.tryLock(name, () => 1)]
+      await fleet.pass(releaseMs)
+      await fleet.settle(held.release())
+      const late = a.lock(name, () => 'ran', { waitMs: 0 }).catch(String)
+      expect(await fleet.settle(late, 2000)).not.toContain('another process')
+      await Promise.all(earlier)
+    }
+  })
+
+  it('whose work returns after an unnoticed deadline has its signals aborted', async () => {
+    const fleet = testFleet({ onDatabase: true })
+    let stalledMs = 0
+    const clock: Clock = { ...fleet.clock, elapsedMs: (since) => fleet.clock.elapsedMs(since) + stalledMs }
+    const shop = fleet.application('a', { backend: fleet.backend('a', clock) })
+    const stall = ({ signal, leaseSignal }: Lock): AbortSignal[] => (
+      (stalledMs = LEASE_MS),
+      [signal, leaseSignal]
+    )
+    const interrupted = { code: 'LOCK_INTERRUPTED' }
+    await expect(fleet.settle(shop.lock('x', stall), 100)).rejects.toMatchObject({
+      details: { value: [{ reason: interrupted }, { reason: interrupted }] },
+    })
+    stalledMs = 0
+    await fleet.settle(shop.close(), LEASE_MS)
+  })
+
+  it('that passes `timeout` is told of both limits', async () => {
+    const { a } = await twoReplicas()
+    await expect(a.lock('x', () => 1, { timeout: 5 } as {})).rejects.toThrow(
+      /'waitMs' .* wait .* 'timeoutMs' .* work/,
+    )
   })
 
   it('gives its work a lock that can be read through a Proxy', async () => {

@@ -1,6 +1,7 @@
 /**
  * Three processes add to a counter in a file, which has no protection but their lock. One of them is far from the store,
  * and has to get its turns all the same. Then a holder is cut off, another is frozen, and the third is killed.
+ * One caller in each process takes the lock as part of a list.
  */
 import { fork } from 'node:child_process'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
@@ -71,6 +72,8 @@ export function playLockCounter(
       for (const proxy of far.proxies) proxy.delay(10)
       await haveTurns([0, 1, 2], 1)
       await haveTurns([0, 1, 2], 2)
+      const withLists = (): number => new Set(lines().flatMap(({ id, isList }) => (isList ? id : []))).size
+      await expect.poll(withLists, WAIT).toBe(release === undefined ? 3 : 2)
 
       // On one machine there is no network to cut, and a frozen process keeps its lock.
       if (entry !== 'local') {
@@ -108,15 +111,17 @@ interface Line {
   readonly value: number
   readonly token: bigint
   readonly id: number
+  readonly isList: boolean
 }
 
 function linesIn(file: string): Line[] {
   return Array.from(
-    readFileSync(file, 'utf8').matchAll(/^(\d+) (\d+) (\d) *\n/gm),
-    ([, value, token, id]) => ({
+    readFileSync(file, 'utf8').matchAll(/^(\d+) (\d+) (\d) (\w+) *\n/gm),
+    ([, value, token, id, kind]) => ({
       value: Number(value),
       token: BigInt(token!),
       id: Number(id),
+      isList: kind === 'list',
     }),
   )
 }

@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { it } from 'vitest'
 import { createMandate } from '../../src/app/index.ts'
 import type { Backend, BackgroundFailure } from '../../src/contract/backend.ts'
-import { LOCK_PROGRAMS, type Replica } from '../support/lock-programs.ts'
+import { LOCK_PROGRAMS } from '../support/lock-programs.ts'
+import type { Stage } from '../support/lock-stage.ts'
 import type { LoneServer } from './lone-server.ts'
 import { FaultProxy } from './proxy.ts'
 
@@ -23,13 +24,13 @@ export function playLockPrograms(
     it.concurrent(name, async () => {
       await using opened = new AsyncDisposableStack()
       const failures: unknown[] = []
-      const replica = async (): Promise<Replica> => {
+      const replica: Stage['replica'] = async (options) => {
         const proxy = opened.adopt(await FaultProxy.to(server().address), (each) => each.close())
         const onBackgroundFailure = ({ error }: BackgroundFailure): void => void failures.push(error)
         const backend = connect(proxy.address, { leaseMs: LEASE_MS, onBackgroundFailure })
         opened.defer(() => backend.close())
         opened.defer(() => proxy.heal())
-        const shop = createMandate({ name: `shop-${index}`, backend, logger: false })
+        const shop = createMandate({ ...options, name: `shop-${index}`, backend, logger: false })
         await shop.lock('warm', () => undefined)
         return { shop, backend, cut: () => proxy.blackHole() }
       }

@@ -3,41 +3,11 @@ import { EventEmitter } from 'node:events'
 import { format, inspect } from 'node:util'
 import { pino } from 'pino'
 import { expect } from 'vitest'
-import type { Lock, Mandate } from '../../src/app/index.ts'
-import type { Backend } from '../../src/contract/backend.ts'
+import type { Lock } from '../../src/app/index.ts'
 import { createElection } from '../../src/election/election.ts'
-import type { MandateError } from '../../src/errors.ts'
-
-export interface Replica {
-  readonly shop: Mandate
-  readonly backend: Backend
-  /** From now on, the store does not answer this replica. */
-  cut(): void
-}
-
-export interface Stage {
-  readonly leaseMs: number
-  /** Opens another replica of this program's application. */
-  readonly replica: () => Promise<Replica>
-  readonly sleep: (ms: number) => Promise<void>
-  /** What the replicas have reported in the background. */
-  readonly failures: readonly unknown[]
-}
-
-const aborted = (signal: AbortSignal): Promise<void> =>
-  new Promise((resolve) => (signal.aborted ? resolve() : signal.addEventListener('abort', () => resolve())))
-
-/** Like `fetch` to a server that never answers. */
-const request = (signal: AbortSignal): Promise<never> =>
-  aborted(signal).then(() => Promise.reject(signal.reason))
-
-const errorOf = (call: Promise<unknown>): Promise<MandateError<'LOCK_INTERRUPTED'>> =>
-  call.then(
-    (value) => expect.unreachable(`the call has resolved with ${inspect(value)}`),
-    (error: MandateError<'LOCK_INTERRUPTED'>) => error,
-  )
-
-const INTERRUPTED = { code: 'LOCK_INTERRUPTED', kind: 'interrupted' }
+import { BLOCK_PROGRAMS } from './lock-block-programs.ts'
+import { FOLLOWING_PROGRAMS } from './lock-following-programs.ts'
+import { aborted, errorOf, INTERRUPTED, request, type Programs } from './lock-stage.ts'
 
 /** Work that has begun once `begun` resolves, and that ends only at `finish()`, whatever it is told. */
 function payment() {
@@ -57,7 +27,10 @@ function importer() {
   return { work, begun: begun.promise }
 }
 
-export const LOCK_PROGRAMS: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+export const LOCK_PROGRAMS: Programs = {
+  ...FOLLOWING_PROGRAMS,
+  ...BLOCK_PROGRAMS,
+
   async 'a payment under two locks finishes, although its client leaves and close() begins'({
     replica,
     sleep,
@@ -115,14 +88,6 @@ export const LOCK_PROGRAMS: Readonly<Record<string, (stage: Stage) => Promise<vo
       left.resolve(Promise.all([ofLock.call, ofJob.call]))
     })
     expect(await left.promise).toEqual([false, false])
-  },
-
-  async 'a block that loses its lock learns that from assertValid(), and not from the disposer'(stage) {
-    const replica = await stage.replica()
-    await using lock = await replica.shop.acquireLock('import')
-    replica.cut()
-    await aborted(lock.leaseSignal)
-    expect(lock.assertValid).toThrow(expect.objectContaining({ code: 'LEADERSHIP_LOST' }))
   },
 
   async 'an import that returns at close() is no success'({ replica }) {
@@ -203,6 +168,22 @@ export const LOCK_PROGRAMS: Readonly<Record<string, (stage: Stage) => Promise<vo
     expect(await b.shop.lock('x', () => lock.isValid())).toBe(false)
     expect(await call).toMatchObject({ ...INTERRUPTED, details: { hasReturned: false } })
     expect(lock.leaseSignal.aborted).toBe(true)
+  },
+
+  async 'work that was told to stop earlier still keeps its lock for a lease after timeoutMs'(stage) {
+    const [{ shop }, client] = [await stage.replica(), new AbortController()]
+    const timeoutMs = stage.leaseMs
+    const work = (): Promise<string> => (client.abort(), stage.sleep(1.5 * timeoutMs).then(() => 'paid'))
+    expect(await shop.lock('x', work, { timeoutMs, signal: client.signal })).toBe('paid')
+  },
+
+  async 'a list that waits for a stuck name leaves its other names to their callers'({ replica }) {
+    const [a, b] = [await replica(), await replica()]
+    const stuck = await a.shop.acquireLock('m')
+    const waiting = b.shop.lock(['z', 'm', 'a'], ({ locks }) => locks.map(({ name }) => name))
+    for (const { shop } of [a, b, a]) expect(await shop.lock(['a', 'z'], () => 'ran')).toBe('ran')
+    await stuck.release()
+    expect(await waiting).toEqual(['z', 'm', 'a'])
   },
 
   async 'a listener that the holder does not await gets the lock next'({ replica, sleep }) {
