@@ -7,7 +7,8 @@ import { lockElectionName } from '../../src/contract/lock-names.ts'
 import { createDashboard } from '../../src/dashboard/index.ts'
 import { StoreReader } from '../../src/diagnosis/store-reader.ts'
 import { createElection } from '../../src/election/election.ts'
-import { fenceOf } from '../../src/fencing/guard.ts'
+import { borrowFence, fenceOf } from '../../src/fencing/guard.ts'
+import type { TokenLoan } from '../../src/input/guarded-lock.ts'
 import type { Clock } from '../../src/seams/clock.ts'
 import { pause } from '../../src/waiting/pause.ts'
 import { testFleet } from './fleet.ts'
@@ -75,6 +76,19 @@ describe('the callers of one process', () => {
       expect(tokens[1]).toBeGreaterThan(tokens[0])
     },
   )
+
+  it('keep a token that a guard has only borrowed, unless that loan is still open', async () => {
+    const { fleet, a } = await twoReplicas()
+    const borrow = (isRepaid: boolean) => (lock: Lock) => {
+      const loans: TokenLoan[] = []
+      const { token } = borrowFence(lock, loans)
+      if (isRepaid) loans[0]!.repay()
+      return token
+    }
+    const calls = [borrow(true), borrow(false), borrow(true)].map((work) => a.lock('x', work))
+    const [first, second, third] = await fleet.settle(Promise.all(calls), 50)
+    expect([second === first, third! > second!]).toEqual([true, true])
+  })
 
   it('get a higher token if the turn has ended during a hold', async () => {
     // In memory the request takes no time, so the turn would still be open.
