@@ -1,9 +1,9 @@
 /** The tools that change peers and links. A click on a peer uses the chosen tool, or undoes its effect. */
 import type { MessageFacts, Pair, PeerFacts } from '../view/facts.ts'
-import { isCutOff, withPeerToggled } from '../run/cut-off.ts'
+import { isCutOff, withLinkToggled, withPeerToggled } from '../run/cut-off.ts'
 import type { Player } from '../run/player.ts'
 import type { Run } from '../run/run.ts'
-import { NEVER_MS, withCuts, withDeed, withRestarts } from '../run/scenario.ts'
+import { NEVER_MS, withDeed, withRestarts } from '../run/scenario.ts'
 
 export const tools = {
   kill: 'kill',
@@ -40,16 +40,8 @@ export function press(tool: Tool, player: Player, run: Run, peer: PeerFacts): vo
 
 export function toggleLink(player: Player, [one, other]: Pair): void {
   const ids = idsOf(player)
-  const cuts = player.lanes[0]?.run.cuts() ?? []
-  const others = cuts.filter(([a, b]) => a !== one || b !== other)
-  const next = others.length < cuts.length ? others : [...cuts, [one, other] as const]
-  player.change((scenario, atMs) =>
-    withCuts(
-      scenario,
-      atMs,
-      next.map(([a, b]) => [ids[a]!, ids[b]!]),
-    ),
-  )
+  const link = [ids[one]!, ids[other]!] as const
+  player.change((scenario, atMs) => withLinkToggled(scenario, atMs, player.lanes[0]!.run, link))
 }
 
 /** Its way is cut until it should have arrived. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { isCutOff, withPeerToggled } from './cut-off.ts'
+import { isCutOff, withLinkToggled, withPeerToggled } from './cut-off.ts'
 import { Player } from './player.ts'
-import { createScenario } from './scenario.ts'
+import { createScenario, withDeed } from './scenario.ts'
 
 test.each([
   [3, ['p2', 'p3'], ['p1', 'p2', 'p3']],
@@ -19,4 +19,22 @@ test.each([
     player.change((scenario, atMs) => withPeerToggled(scenario, atMs, player.lanes[0]!.run, id))
   const { run } = player.lanes[0]!
   expect(run.peers().flatMap(({ id }) => (isCutOff(run, id) ? id : []))).toEqual(isolated)
+})
+
+test.each([
+  ['another link', ['p2', 'p3'], '1,2'],
+  ['the same link', ['p1', 'p3'], '0,2'],
+  ['a peer', 'p2', '0,1 1,2'],
+] as const)('after a message was lost, a click on %s cuts no more than that', (_, clicked, cuts) => {
+  const player = new Player(createScenario(), 500)
+  const run = () => player.lanes[0]!.run
+  player.change((scenario, atMs) => withDeed(scenario, atMs, { type: 'cut', ways: [['p1', 'p3']], forMs: 5 }))
+  player.change((scenario, atMs) =>
+    typeof clicked === 'string'
+      ? withPeerToggled(scenario, atMs, run(), clicked)
+      : withLinkToggled(scenario, atMs, run(), clicked),
+  )
+  expect(run().isCut(0, 2)).toBe(true)
+  player.goTo(1000)
+  expect(run().cuts().join(' ')).toBe(cuts)
 })

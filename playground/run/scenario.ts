@@ -80,14 +80,18 @@ export function withoutFuture({ plan, finding: _, ...scenario }: Scenario, atMs:
   const actions = plan.actions.flatMap((action): CoreAction | [] => {
     const lasts = (ms: number | null): boolean => action.at + (ms ?? 0) > atMs
     if (action.at > atMs) return []
-    // A cut in one direction only loses the message that was clicked.
-    if (action.type === 'cut' && action.ways.length > 1 && lasts(action.forMs))
+    if (action.type === 'cut' && !losesMessage(action) && lasts(action.forMs))
       return { ...action, forMs: null }
     if (action.type === 'crash' && lasts(action.backAfterMs)) return { ...action, backAfterMs: null }
     return action.type === 'pause' && lasts(action.forMs) ? { ...action, forMs: NEVER_MS } : action
   })
   const healAtMs = plan.healAtMs > atMs ? NEVER_MS : plan.healAtMs
   return { ...scenario, plan: { ...plan, actions, healAtMs, simulatedMs: NEVER_MS } }
+}
+
+/** A brief cut in one direction only loses the message that was clicked. */
+export function losesMessage({ ways, forMs }: Extract<CoreAction, { type: 'cut' }>): boolean {
+  return ways.length === 1 && forMs !== null
 }
 
 export function withDeed({ plan, ...scenario }: Scenario, atMs: number, deed: Deed): Scenario {
@@ -111,15 +115,15 @@ export function withRestarts(
   return { ...scenario, plan: { ...plan, actions } }
 }
 
-/** From `atMs` on exactly these links are cut, in both directions. */
+/** From `atMs` on exactly these links are cut, in both directions. A message that was lost stays lost. */
 export function withCuts(
   { plan, ...scenario }: Scenario,
   atMs: number,
   pairs: readonly (readonly [string, string])[],
 ): Scenario {
   const past = plan.actions.map((action): CoreAction => {
-    const isOver = action.type === 'cut' && action.at + (action.forMs ?? Infinity) <= atMs
-    return action.type === 'cut' && !isOver ? { ...action, forMs: atMs - action.at } : action
+    if (action.type !== 'cut' || losesMessage(action)) return action
+    return action.at + (action.forMs ?? Infinity) <= atMs ? action : { ...action, forMs: atMs - action.at }
   })
   const ways = pairs.flatMap(([one, other]) => [[one, other] as const, [other, one] as const])
   const cut: readonly CoreAction[] = ways.length === 0 ? [] : [{ at: atMs, type: 'cut', ways, forMs: null }]
