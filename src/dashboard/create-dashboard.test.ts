@@ -398,10 +398,10 @@ test.each([
 })
 
 /** A run of `mandate run shop --once-per`, whose leader has this metadata. */
-async function runningCommand(backend: Backend, metadata = {}) {
+async function runningCommand(backend: Backend, metadata = {}, runsForMs = 5 * HOUR_MS) {
   const candidate = { id: 'db-1', metadata }
   const { token } = await createElection({ name: 'shop', backend, candidate }).campaign()
-  const startedAt = Date.now() - 5 * HOUR_MS
+  const startedAt = Date.now() - runsForMs
   const start = { tick: startedAt, replica: 'db-1', token: String(token), startedAt }
   const to = JSON.stringify(withStart(emptyRecord('shop'), start))
   await backend.memo?.write('shop', { from: null, to, token }, { signal: new AbortController().signal })
@@ -414,6 +414,33 @@ test("a crontab's stuck command has one row and one problem, and forcing it is s
   expect([titleOf(html), rowsIn(html)]).toEqual(['1 problem: shop has work that does not stop', ['shop']])
   expect(html).toMatch(/kills the command with SIGKILL.*data-question="The command on db-1 is killed/)
   expect(html).not.toMatch(/Cancel run|keeps running|still runs/)
+})
+
+test.each([
+  [true, 'mandate resign shop'],
+  [false, 'If it is stuck, '],
+])(
+  "the page of a crontab's stuck command has advice for a reader (canForce: %s)",
+  async (canForce, advice) => {
+    const { backend, page } = await shopWith([])
+    await runningCommand(backend, encodeStuckWork({ since: Date.now(), canForce, isCommand: true }))
+    expect(await page('name=shop&job=shop', { user: 'bob', may: 'read' })).toContain(advice)
+  },
+)
+
+test("a crontab's running command is counted once", async () => {
+  const { backend, page } = await shopWith([])
+  await runningCommand(backend, {}, 1000)
+  expect(titleOf(await page())).toBe('All fine: 1 job')
+})
+
+test('the filter leaves out the tables in which it finds nothing, and says so once if that is all of them', async () => {
+  const { page } = await busyShop()
+  const partsFor = async (filter: string) =>
+    (await page(`q=${filter}`)).match(/(?<=<h2 id=")\w+(?=">\w)|Nothing matches/g)
+  expect(await partsFor('')).toEqual(['jobs', 'elections'])
+  expect(await partsFor('mail')).toEqual(['jobs'])
+  expect(await partsFor('absent')).toEqual(['Nothing matches'])
 })
 
 describe('while the store cannot be read', () => {

@@ -100,6 +100,7 @@ export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs
     command: string | null = null,
   ): Problem => ({
     ...about(subject, headline, predicate),
+    election,
     advice,
     command,
   })

@@ -39,13 +39,15 @@ export function jobProblems(
 }
 
 /** The report that the job's run was told to stop and does not, if there is one. */
-export function stuckRunOf(
-  { name, job, isCommand, outcome }: JobReport,
-  failures: readonly ElectionFailure[],
-): StuckLeader | undefined {
-  if (outcome !== 'running') return undefined
-  const election = isCommand ? name : jobElection(name, job)
+export function stuckRunOf(report: JobReport, failures: readonly ElectionFailure[]): StuckLeader | undefined {
+  if (report.outcome !== 'running') return undefined
+  const election = electionOfRuns(report)
   return failures.filter((each) => each.kind === 'stuck').find((each) => each.election === election)
+}
+
+/** The election that a run of this job or command leads. */
+export function electionOfRuns({ name, job, isCommand }: JobReport): string {
+  return isCommand ? name : jobElection(name, job)
 }
 
 /** Whether an operator has stopped the latest run of a crontab's command, which is recorded as interrupted. */

@@ -32,8 +32,9 @@ function setUp(onDatabase = true) {
     page,
     log,
     /** Resolves with the notice. */
-    async press(label: string): Promise<string> {
-      const [, query] = new RegExp(`data-key="([^"]*)" aria-label="${label}"`).exec(await page()) ?? []
+    async press(label: string, oldPage?: string): Promise<string> {
+      const html = oldPage ?? (await page())
+      const [, query] = new RegExp(`data-key="([^"]*)" aria-label="${label}"`).exec(html) ?? []
       expect(query, `the button ${label}`).toBeDefined()
       const headers = { 'x-requested-with': 'test' }
       return ask(new Request(`http://localhost/?${query}`, { method: 'POST', headers }))
@@ -82,6 +83,14 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     loader.load = working
     await fleet.pass(MINUTE_MS)
     expect([await problems(), fleet.log]).toEqual([[], ['a begins acme']])
+  })
+
+  test('has a row with its error, and the rows of the replicas are not green', async () => {
+    const { fleet, loader, page } = withLoader(working)
+    await fleet.pass(5000)
+    loader.load = failing
+    await fleet.pass(MINUTE_MS)
+    expect(await page()).toMatch(/badge bad">loader fails<.*no column.*badge quiet">running old keys</)
   })
 
   test('is no problem if it fails twice in a row', async () => {
@@ -166,6 +175,19 @@ describe('a held lock', () => {
     expect(await locks()).toMatchObject([{ ...held, askedToStopAt: expect.closeTo(askedAt, -4) as unknown }])
     expect(await page()).toMatch(/>stopping<.*asked to stop <time/)
     expect(await page()).not.toContain('Take away')
+  })
+
+  test('is not called by its hash when an old page tries to take it away after its release', async () => {
+    const { fleet, press, page } = setUp()
+    const finish = Promise.withResolvers<void>()
+    void fleet.application('a').lock('refresh:acme', () => finish.promise)
+    await fleet.pass(1000)
+    const oldPage = await page()
+    finish.resolve()
+    await fleet.pass(1000)
+    expect(await press('Take away: refresh:acme', oldPage)).toBe(
+      'Nothing was changed for that lock, because that leadership has ended.',
+    )
   })
 
   test('with an exactName is listed as a lock, and not as an election', async () => {

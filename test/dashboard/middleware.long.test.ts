@@ -216,13 +216,72 @@ test("a redirect to a proxy's error page is no ended login", async () => {
   await titleOf(page).toMatch(/^All fine/)
 })
 
+test("a proxy's error page that may be cached does not outlast the outage", async () => {
+  const { gate, page } = await behind((_, response) =>
+    html(
+      Object.assign(response, { statusCode: 502 }).setHeader('cache-control', 'max-age=86400'),
+      'Back soon',
+    ),
+  )
+  gate.isClosed = true
+  await page.getByRole('heading', { name: /^No answer .*status 502/ }).waitFor()
+  gate.isClosed = false
+  await titleOf(page).toMatch(/^All fine/)
+})
+
+test('a maintenance page that announces an hour is asked again within 30 s', async () => {
+  const { gate, page } = await behind((_, response) => response.writeHead(503, { 'retry-after': '3600' }).end())
+  gate.isClosed = true
+  await page.getByRole('heading', { name: /^No answer .*status 503.* again in \d+ s/ }).waitFor()
+  gate.isClosed = false
+  await skip(page, 30_000)
+  await titleOf(page).toMatch(/^All fine/)
+})
+
+/** The lines of the manual that follow a comment, up to the next empty line or the end of their block. */
+function recipeAfter(comment: string): string | undefined {
+  const manual = readFileSync(new URL('../../docs/operations/dashboard.md', import.meta.url), 'utf8')
+  return new RegExp(`^// ${comment}.*\n([^]*?)\n(\n|\`{3})`, 'm').exec(manual)?.[1]
+}
+
+test("the manual's recipe for a bearer token admits a browser to the page alone, until its logout", async () => {
+  const { dashboard, isPaused } = await startShop()
+  const urls: string[] = []
+  const app = express()
+    .use(({ url = '' }, _, next) => (urls.push(url), next()))
+    .all('/admin', (_, response) =>
+      html(response, 'Admin', `<script>${recipeAfter("In the admin area's script")}</script>`),
+    )
+  const mount = runInThisContext(`(app) => { ${recipeAfter('On the server')} }`) as (app: Express) => void
+  mount(app)
+  app
+    .use(({ headers }, response, next) =>
+      headers.authorization === 'Bearer a.secret'
+        ? next()
+        : html(Object.assign(response, { statusCode: 401 }), 'Unauthorized'),
+    )
+    .all(PATH, route(dashboard))
+    .all(`${PATH}/other`, (_, response) => html(response, 'Other'))
+  const origin = await listen(app)
+  const admin = await open(`${origin}/admin`)
+  const shareToken = (text: string) => admin.evaluate(`shareToken('${text}')`)
+  await shareToken('a.secret')
+  await titleOf(await open(`${origin}${PATH}/other`, admin.context())).toBe('Unauthorized')
+
+  const page = await open(origin + PATH, admin.context())
+  await confirm(page, 'Pause: sync')
+  await expect.poll(isPaused).toBe(true)
+  await shareToken('')
+  await titleOf(page).toBe('Unauthorized')
+  expect(urls.join()).not.toContain('secret')
+})
+
 /** Mounts the route that the manual prints. */
 async function fastifyWith(dashboard: Dashboard, prepare?: (app: FastifyInstance) => PromiseLike<unknown>) {
-  const manual = readFileSync(new URL('../../docs/operations/dashboard.md', import.meta.url), 'utf8')
   const app = fastify({ forceCloseConnections: true })
   onTestFinished(() => app.close())
   await prepare?.(app)
-  const recipe = /^\/\/ Fastify.*\n([^]*?)\n\n/m.exec(manual)?.[1]
+  const recipe = recipeAfter('Fastify')
   const mount = runInThisContext(`(app, shop, viewer) => { ${recipe} }`) as (...parts: unknown[]) => void
   mount(app, { dashboard }, () => OPERATOR)
   return app.listen({ host: '127.0.0.1', port: 0 })

@@ -2,7 +2,10 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { expect, test, vi } from 'vitest'
+import { lockElectionName } from '../../src/contract/lock-names.ts'
+import { dashboardPage } from '../../src/dashboard/page/page.ts'
 import { createElection } from '../../src/index.ts'
+import { electionReport, overviewOf } from '../support/findings.ts'
 import {
   buttonIn,
   confirm,
@@ -15,6 +18,7 @@ import {
   titleOf,
   useBrowser,
 } from './shop.ts'
+import { expectTidy } from './tidy.ts'
 
 const open = useBrowser()
 
@@ -175,4 +179,25 @@ test('typing on a slow link sends one request at a time, and the verdict stays',
   await page.getByRole('searchbox').pressSequentially('smtp timeout', { delay: 200 })
   await page.locator('td a[href*="q=smtp+timeout"]').waitFor()
   expect([requests.most, await page.title()]).toEqual([1, '1 problem: report failed'])
+})
+
+test('the button of a lock stays in view while replicas with long names wait for it', async () => {
+  const { dashboard } = await startShop()
+  const pod = (suffix: string) => `payments-worker-7d9c6b5f84-${suffix}-3f9a1c`
+  const metadata = { 'mandate.lock': 'refresh:customer-4711' }
+  const lock = electionReport(lockElectionName('shop', 'a'), {
+    leader: { id: pod('x2k9q'), token: '1799522635000001', scope: 's', rank: null, metadata },
+    heldMs: 5000,
+    waiting: ['b7m4z', 'q8w2n', 'h5t6v'].map((suffix) => ({ id: pod(suffix), priority: 0 })),
+  })
+  const actions = { covers: () => true, handover: 'to-any' } as const
+  const view = { query: new URLSearchParams(), heading: 'ada', actions }
+  const url = await listen((request, response) => {
+    if (request.url?.includes('asset=')) return void dashboard.node(request, response, OPERATOR)
+    const { body } = dashboardPage(overviewOf({ at: Date.now(), elections: [lock] }), view)
+    response.setHeader('content-type', 'text/html').end(body)
+  })
+  const page = await open(url)
+  await buttonIn(page, 'Take away: refresh:customer-4711').waitFor()
+  await expectTidy(page, 'waiters')
 })

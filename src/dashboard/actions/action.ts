@@ -72,11 +72,16 @@ export function describeAction(action: Action, subject: Subject): string {
   return `${job} (tick ${tick}, attempt ${action.run.attempt})`
 }
 
+/** The store forgets the name of a lock with its release, and the hash that remains means nothing to an operator. */
+export function mentionOf(action: Action, { kind, name }: Subject): string {
+  return kind === 'lock' && name === action.name ? 'that lock' : `'${name}'`
+}
+
 /** What the operator reads afterwards. It says only what was requested, because the tables show what has become of it. */
-export function describeResult(action: Action, { kind, name }: Subject): string {
-  const subject = `'${name}'`
+export function describeResult(action: Action, target: Subject): string {
+  const subject = mentionOf(action, target)
   const handover =
-    kind === 'lock'
+    target.kind === 'lock'
       ? `The holder of ${subject} was asked to release it`
       : `The leader of ${subject} was asked to resign`
   const results: Readonly<Record<Action['type'], string>> = {

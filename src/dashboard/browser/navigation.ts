@@ -36,7 +36,11 @@ async function follow(link: HTMLAnchorElement, page: LivePage): Promise<void> {
   const [turnsPage, cameFrom] = [link.closest('nav') !== null, location.href]
   history.pushState(null, '', link.getAttribute('href'))
   await page.refresh()
-  if (turnsPage) return link.closest('section')?.querySelector('h2')?.scrollIntoView({ block: 'nearest' })
+  if (turnsPage) {
+    // Whoever uses the keyboard has to see where the focus is.
+    const shown = link.matches(':focus-visible') ? link : link.closest('section')?.querySelector('h2')
+    return shown?.scrollIntoView({ block: 'nearest' })
+  }
   scrollTo(0, 0)
   // On the way back, the focus returns to the job's link.
   const job = [...document.querySelectorAll<HTMLAnchorElement>('td a')].find(({ href }) => href === cameFrom)

@@ -3,6 +3,8 @@
 const PAGE_MAX_MS = 5000
 /** Longer than the server waits for the store. */
 const REQUEST_MAX_MS = 60_000
+/** A maintenance page names the planned end of its outage, but the server may be back long before that. */
+const OUTAGE_WAIT_MAX_MS = 30_000
 
 let headers: Readonly<Record<string, string>> = { 'x-requested-with': 'mandate' }
 
@@ -43,6 +45,8 @@ export async function askPage(): Promise<PageAnswer> {
   const [request, url] = [new XMLHttpRequest(), urlWith()]
   request.open('GET', url)
   for (const [name, value] of Object.entries(headers)) request.setRequestHeader(name, value)
+  // A proxy's error page may be a static file, which the browser would keep under this address and show for days.
+  request.setRequestHeader('cache-control', 'no-cache')
   request.responseType = 'document'
   request.timeout = PAGE_MAX_MS
   const event = await new Promise<Event>((resolve) => {
@@ -63,7 +67,8 @@ export async function askPage(): Promise<PageAnswer> {
   // Some logins send their form with 403, and some redirect only a visitor. Any other 403, as of a firewall, may soon be over.
   if (status === 403 && (page?.querySelector('form') || (await isRedirected()))) return { is: 'signed-out' }
   if (status < 400) return { is: 'silence' }
-  return { is: 'refusal', status, retryAfterMs: retryAfterMs(request.getResponseHeader('retry-after')) }
+  const waitMs = retryAfterMs(request.getResponseHeader('retry-after'))
+  return { is: 'refusal', status, retryAfterMs: status < 500 ? waitMs : Math.min(waitMs, OUTAGE_WAIT_MAX_MS) }
 }
 
 /** A command refuses a token with 401 and never redirects, and a reload would strand the tab on a proxy's error page. */
@@ -75,6 +80,7 @@ function afterRedirect(): PageAnswer {
 async function isRedirected(): Promise<boolean> {
   const answer = await fetch(urlWith([['asset', 'quiet']]), {
     headers: { accept: 'text/html' },
+    cache: 'no-store',
     redirect: 'manual',
     signal: AbortSignal.timeout(PAGE_MAX_MS),
   }).catch(() => undefined)

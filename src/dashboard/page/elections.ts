@@ -16,13 +16,17 @@ const HOUR_MS = 3_600_000
 const UNCONFIRMED = { leader: null, lastReason: 'no quorum confirms a leader' }
 
 export function electionTables(overview: Overview, view: View): Markup {
-  // While a crontab's command runs, it has its row among the jobs.
-  const commands = overview.jobs.filter(({ isCommand, outcome }) => isCommand && outcome === 'running')
-  const elections = overview.elections.filter(
+  const { loops = [], elections = [] } = loopsAndElections(overview)
+  return markup`${electionTable('Loop', loops, overview, view)}${electionTable('Election', elections, overview, view)}`
+}
+
+/** While a crontab's command runs, it leads an election, but counts as a job. */
+export function loopsAndElections({ jobs, elections }: Overview) {
+  const commands = jobs.filter(({ isCommand, outcome }) => isCommand && outcome === 'running')
+  const others = elections.filter(
     ({ name, leader }) => !commands.some((each) => each.name === name && each.token === leader?.token),
   )
-  const { Loop = [], Election = [] } = Object.groupBy(elections, ({ loop }) => (loop ? 'Loop' : 'Election'))
-  return markup`${electionTable('Loop', Loop, overview, view)}${electionTable('Election', Election, overview, view)}`
+  return Object.groupBy(others, ({ loop }) => (loop ? 'loops' : 'elections'))
 }
 
 function electionTable(

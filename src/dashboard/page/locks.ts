@@ -2,7 +2,7 @@
 import type { StatusLock } from '../../diagnosis/held-locks.ts'
 import type { Overview } from '../overview.ts'
 import { lockButton } from './buttons.ts'
-import { badge, label, relative, someOf, wholeDuration, type State } from './cells.ts'
+import { badge, label, relative, someOf, user, wholeDuration, type State } from './cells.ts'
 import { markup, type Markup } from './markup.ts'
 import { table } from './table.ts'
 import type { View } from './view.ts'
@@ -13,8 +13,8 @@ export function lockTable(overview: Overview, view: View): Markup {
     keyOf: ({ election }) => election,
     wordsOf: (each) => [each.name, each.lock, stateOf(each).text, each.holder, ...each.waiting],
     columns: {
-      Application: ({ name }) => (name === overview.name ? '' : label(name)),
-      Lock: ({ lock }) => label(lock),
+      Lock: ({ name, lock }) =>
+        markup`${label(lock)}${name === overview.name ? '' : markup`<small>${user(name)}</small>`}`,
       Status: (lock) => statusCell(lock, overview.at),
       Holder: ({ holder }) => label(holder),
       'Held for': ({ heldMs }) => wholeDuration(heldMs),

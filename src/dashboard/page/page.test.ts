@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest'
 import { electionReport, overviewOf } from '../../../test/support/findings.ts'
+import { memory } from '../../backends/memory.ts'
 import type { PeerReport } from '../../contract/cluster-report.ts'
 import { startHttp } from '../../cli/http/start-http.ts'
 import { LeaderHistory } from '../leader-history.ts'
@@ -9,6 +10,15 @@ import type { View } from './view.ts'
 
 const view = { query: new URLSearchParams(), heading: '' }
 const nothing = overviewOf()
+const service = {
+  command: 'peer',
+  leaseMs: 1000,
+  live: () => undefined,
+  ready: () => undefined,
+  metrics: () => [],
+  overview: () => Promise.resolve(nothing),
+  failed: () => undefined,
+}
 
 function titleOf(given: Parameters<typeof overviewOf>[0]): string | undefined {
   return /<title>(.*)</.exec(dashboardPage(overviewOf(given), view).body)?.[1]
@@ -131,15 +141,7 @@ test('if a token is set, the page is served only to requests that carry it', asy
     address: { host: '127.0.0.1', port: 0 },
     bearer: (authorization?: string) => authorization === 'Bearer secret',
   }
-  const server = await startHttp(access, {
-    command: 'peer',
-    leaseMs: 1000,
-    live: () => undefined,
-    ready: () => undefined,
-    metrics: () => [],
-    overview: () => Promise.resolve(nothing),
-    failed: () => undefined,
-  })
+  const server = await startHttp(access, service)
   onTestFinished(() => server.close())
   const page = `${server.url}/ui`
   const refused = await fetch(page)
@@ -152,6 +154,21 @@ test('if a token is set, the page is served only to requests that carry it', asy
   const answer = await fetch(page, { headers: { authorization: 'Bearer secret' } })
   expect(answer.status).toBe(200)
   expect(answer.headers.get('content-type')).toBe('text/html; charset=utf-8')
+})
+
+test("the commands on a command's own page come with the prefix of its database", async () => {
+  const backend = Object.assign(memory(), { prefix: 'ops' })
+  onTestFinished(() => backend.close())
+  const server = await startHttp(
+    { address: { host: '127.0.0.1', port: 0 }, bearer: undefined },
+    {
+      ...service,
+      overview: () => Promise.resolve(overviewOf({ readFailure: 'down' })),
+      operated: { backend, election: null, requested: () => undefined },
+    },
+  )
+  onTestFinished(() => server.close())
+  expect(await (await fetch(`${server.url}/ui`)).text()).toContain('<code>prefix=ops</code>')
 })
 
 test('an outage does not make an election of the name that was asked about, unless it is known to be one', () => {

@@ -1,4 +1,5 @@
 /** The page is written on the server, and can be read without JavaScript. The script in browser/ keeps it up to date. */
+import { electionOfRuns } from '../../diagnosis/job-problems.ts'
 import type { JobReport } from '../../diagnosis/job-reports.ts'
 import type { Problem } from '../../diagnosis/problems.ts'
 import { printable } from '../../input/control-characters.ts'
@@ -33,6 +34,8 @@ const DIALOG = markup`<dialog aria-labelledby="asked" aria-describedby="question
 <div class="buttons"><button id="back" type="button" autofocus>Back</button><button id="confirm"></button></div>
 </form></dialog>`
 
+const NO_MATCH = markup`<section data-key="no-match"><p class="hint">Nothing matches the filter.</p></section>`
+
 export function dashboardPage(overview: Overview, view: View): Answer {
   const { query, heading, store, probes } = view
   const { name, at, problems } = overview
@@ -42,11 +45,11 @@ export function dashboardPage(overview: Overview, view: View): Answer {
   const isChosen = (each?: JobReport | Problem['alike']): boolean =>
     each?.job === query.get('job') && each.name === query.get('name')
   const shown = withLastKnown(overview)
+  const chosen = shown.jobs.find(isChosen)
+  const concernsChosen = ({ kind, alike, election }: Problem): boolean =>
+    kind === 'backend' || isChosen(alike) || (chosen !== undefined && election === electionOfRuns(chosen))
   const [listed, content] = query.has('job')
-    ? [
-        problems.filter(({ kind, alike }) => kind === 'backend' || isChosen(alike)),
-        oneJob(shown.jobs.find(isChosen), shown, view),
-      ]
+    ? [problems.filter(concernsChosen), oneJob(chosen, shown, view)]
     : [problems, everything(shown, view)]
   const { text: body } = frame(
     printable(`${judgement}: ${detail}`),
@@ -79,15 +82,15 @@ function everything(overview: Overview, view: View): Markup {
     jobs.length + spreads.length + elections.length + locks.length === 0 && !query.has('q')
       ? ''
       : markup`<form id="filter" data-key="filter" role="search"><input name="q" type="search" value="${printable(filterIn(query))}" maxlength="${FILTER_LENGTH_MAX}" autocomplete="off" placeholder="Filter by name, status, replica or error" aria-label="Filter">${otherParameters(query)}</form>`
-  const tables = [
+  const searched = [
     jobTable(overview, view),
     spreadTable(spreads, query),
     electionTables(overview, view),
     lockTable(overview, view),
-    peerTable(cluster?.peers ?? [], query),
-    leadershipTable(overview, query),
   ]
-  return markup`${filter}${tables}`
+  const history = leadershipTable(overview, query)
+  const isMiss = filterIn(query) !== '' && [...searched, history].every(({ text }) => text === '')
+  return markup`${filter}${isMiss ? NO_MATCH : searched}${peerTable(cluster?.peers ?? [], query)}${history}`
 }
 
 /** Without the script, a form replaces the whole query. */

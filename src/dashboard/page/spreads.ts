@@ -5,7 +5,7 @@ import { badge, label, lines, type State } from './cells.ts'
 import { markup, type Markup } from './markup.ts'
 import { table, type Cell } from './table.ts'
 
-/** A replica's share of a spread, or the keys that nobody leads. */
+/** A replica's share of a spread. Without a replica, it is the keys that nobody leads, or that cannot be loaded. */
 interface Share {
   readonly spread: SpreadReport
   readonly keys: number | null
@@ -16,7 +16,7 @@ export function spreadTable(spreads: readonly SpreadReport[], query: URLSearchPa
   const shares = spreads
     .toSorted((a, b) => Number(isWrong(b.health)) - Number(isWrong(a.health)))
     .flatMap((spread): Share[] => [
-      ...(spread.unledKeys === 0 ? [] : [{ spread, keys: spread.unledKeys }]),
+      ...(spread.unledKeys === 0 && !cannotLoad(spread) ? [] : [{ spread, keys: spread.unledKeys || null }]),
       ...spread.replicas.map((replica) => ({ spread, replica, keys: replica.keys })),
     ])
   const applications = new Set(spreads.flatMap(({ member }) => member?.application ?? []))
@@ -31,7 +31,7 @@ export function spreadTable(spreads: readonly SpreadReport[], query: URLSearchPa
       titleOf(share.spread),
       share.replica?.id,
       stateOf(share).text,
-      ...troubledKeys(share),
+      ...detailsOf(share),
     ],
     columns: {
       Spread: ({ spread }) => label(titleOf(spread)),
@@ -39,7 +39,7 @@ export function spreadTable(spreads: readonly SpreadReport[], query: URLSearchPa
       Replica: ({ replica }) => label(replica?.id ?? ''),
       Keys: ({ keys }) => keys?.toLocaleString('en') ?? '',
       Share: ({ keys, spread }) => shareBar(shareOf(keys, spread)),
-      Details: (share) => markup`${troubledKeys(share).map((text) => markup`<div>${lines(text)}</div>`)}`,
+      Details: (share) => markup`${detailsOf(share).map((text) => markup`<div>${lines(text)}</div>`)}`,
     },
   })
 }
@@ -48,7 +48,10 @@ function stuckWorkOf({ spread, replica }: Share) {
   return (spread.stuck ?? []).filter((work) => work.replica === replica?.id)
 }
 
-function troubledKeys(share: Share): readonly string[] {
+const cannotLoad = ({ health }: SpreadReport): boolean => health.cause === 'failing-loader'
+
+function detailsOf(share: Share): readonly string[] {
+  if (share.replica === undefined && cannotLoad(share.spread)) return [share.spread.health.reason ?? '']
   return [
     ...stuckWorkOf(share).map(({ key = 'a key' }) => `${key}: does not stop`),
     ...(share.replica?.examples ?? []).map(({ key, error }) => `${key}: ${error}`),
@@ -57,11 +60,13 @@ function troubledKeys(share: Share): readonly string[] {
 
 function stateOf(share: Share): State {
   const { spread, replica, keys } = share
+  if (replica === undefined && cannotLoad(spread)) return { tone: 'bad', text: 'loader fails' }
   if (replica === undefined) return { tone: isWrong(spread.health) ? 'bad' : 'quiet', text: whyUnled(spread) }
   if (stuckWorkOf(share).length > 0) return { tone: 'bad', text: 'stuck' }
   if (replica.failingKeys > 0) return { tone: 'bad', text: `${replica.failingKeys} failing` }
   if (replica.steppedAside) return { tone: 'bad', text: 'stepped aside' }
-  return keys === 0 ? { tone: 'quiet', text: 'standing by' } : { tone: 'good', text: 'running' }
+  if (keys === 0) return { tone: 'quiet', text: 'standing by' }
+  return cannotLoad(spread) ? { tone: 'quiet', text: 'running old keys' } : { tone: 'good', text: 'running' }
 }
 
 function shareBar(percent: number | null): Cell {

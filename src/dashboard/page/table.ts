@@ -20,11 +20,11 @@ export interface Table<T> {
   wordsOf?(item: T): readonly (string | null | undefined)[]
 }
 
-/** A card, or nothing if there are no items. `query` has the filter, and the page of each table. */
+/** A card, or nothing if no item matches the filter. `query` has the filter, and the page of each table. */
 export function table<T>(items: readonly T[], query: URLSearchParams, definition: Table<T>): Markup {
-  if (items.length === 0) return markup``
   const { title, columns, keyOf, wordsOf, countOf = ({ length }) => length } = definition
   const found = wordsOf === undefined ? items : matching(items, filterIn(query), wordsOf)
+  if (found.length === 0) return markup``
   const id = title.toLowerCase().replace(/ .*/, '')
   const { shown, links } = pageOf(found, query, id)
   const used = Object.entries(columns)
@@ -42,10 +42,7 @@ export function table<T>(items: readonly T[], query: URLSearchParams, definition
       ? number(countOf(items))
       : `${number(countOf(found))} of ${number(countOf(items))}`
   const headings = used.map(({ heading }) => markup`<th scope="col">${heading}</th>`)
-  const content =
-    rows.length === 0
-      ? markup`<p class="hint">Nothing matches the filter.</p>`
-      : markup`<table aria-labelledby="${id}"><thead><tr>${headings}</tr></thead><tbody>${rows}</tbody></table>`
+  const content = markup`<table aria-labelledby="${id}"><thead><tr>${headings}</tr></thead><tbody>${rows}</tbody></table>`
   return markup`<section data-key="${id}"><h2 id="${id}">${title} <span>${count}</span></h2>${content}${links}</section>`
 }
 

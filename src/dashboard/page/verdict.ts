@@ -4,6 +4,7 @@ import { PREFIX_HINT } from '../../diagnosis/reading.ts'
 import { formatName } from '../../input/election-name.ts'
 import type { Overview } from '../overview.ts'
 import { wholeDuration } from './cells.ts'
+import { loopsAndElections } from './elections.ts'
 
 const HEADLINES_MAX = 3
 
@@ -56,8 +57,9 @@ function withoutProblems(overview: Overview): Verdict {
     : { tone: 'good', judgement: 'All fine', detail: contents }
 }
 
-function contentsOf({ elections: all, jobs, spreads, locks, cluster }: Overview): string {
-  const { loops = [], elections = [] } = Object.groupBy(all, ({ loop }) => (loop ? 'loops' : 'elections'))
+function contentsOf(overview: Overview): string {
+  const { jobs, spreads, locks, cluster } = overview
+  const { loops = [], elections = [] } = loopsAndElections(overview)
   const leader = elections.length === 1 ? elections[0]?.leader?.id : undefined
   const paused = jobs.filter(({ health }) => health.state === 'paused').length
   const idle = elections.filter((election) => election.leader === null).length
