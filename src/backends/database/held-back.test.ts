@@ -1,6 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import { scene } from '../../../test/support/database/scene.ts'
 import { createMandate } from '../../app/index.ts'
+import type { Metadata } from '../../contract/backend.ts'
+import { HELD_BACK_KEY } from '../../contract/lock-names.ts'
+import type { Candidate } from '../../election/candidate.ts'
 import { pause } from '../../waiting/pause.ts'
 
 const LEASE_MS = 10_000
@@ -54,4 +57,23 @@ describe.each([
     const call = second.lock('x', () => undefined, { ...options, waitMs: 1000 })
     await expect(within(LEASE_MS, call)).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE' })
   })
+})
+
+it('does not report a winner that is held back as a living rival', async () => {
+  const { clock, server, start, lead } = scene()
+  const [a, b] = [start('a'), start('b')]
+  await lead(a)
+  const onRival = vi.fn<() => void>()
+  void (b.election('job') as unknown as Candidate).win({ onRival })
+  const winAgain = async (metadata: Metadata): Promise<void> => {
+    const row = server.rows.get('job')!
+    server.rows.set('job', { ...row, token: row.token + 1n, metadata: JSON.stringify(metadata) })
+    server.announce('-', row.session!, 'job')
+    await clock.advanceAsync(3)
+  }
+  await clock.advanceAsync(50)
+  await winAgain({ [HELD_BACK_KEY]: '1' })
+  expect(onRival).not.toHaveBeenCalled()
+  await winAgain({})
+  expect(onRival).toHaveBeenCalledOnce()
 })

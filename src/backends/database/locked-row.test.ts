@@ -160,3 +160,37 @@ it('a caller that first meets a lock when an open transaction blocks it is told 
   await expect(within(5 * LEASE_MS, call)).rejects.toThrow(/no known holder.*open transaction/)
   expect(inspect(reports)).toContain('nobody holds the lock "x"')
 })
+
+describe.each([
+  ['a lock', {}],
+  ['a lock with an exactName', { exactName: 'billing' }],
+])('a transaction that outlasts the call of %s', (_, options) => {
+  const LONG_LEASE_MS = 10 * LEASE_MS
+
+  /** The call of `own` has returned, and its transaction still holds the row. */
+  async function behindTransaction() {
+    const { clock, server, start, within } = scene()
+    const open = (id: string) => {
+      const { backend, reports } = start(id, LONG_LEASE_MS)
+      return { shop: createMandate({ name: 'shop', backend, candidate: { id }, logger: false }), reports }
+    }
+    const [{ shop: own, reports }, { shop: other }] = [open('a'), open('b')]
+    await within(LEASE_MS, own.acquireLock('keeps the session open'))
+    await within(
+      100,
+      own.lock('x', ({ electionName }) => server.locked.add(electionName), options),
+    )
+    return { clock, within, own, other, reports, commit: () => server.locked.clear() }
+  }
+
+  it('is no failure for much of a lease, and the lock is free soon after its commit', async () => {
+    const { clock, within, other, reports, commit } = await behindTransaction()
+    await clock.advanceAsync(0.4 * LONG_LEASE_MS)
+    commit()
+    await within(
+      LEASE_MS,
+      other.lock('x', () => undefined, options),
+    )
+    expect(reports).toEqual([])
+  })
+})

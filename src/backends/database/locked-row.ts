@@ -1,7 +1,10 @@
-/** The errors for a row that an open transaction holds. */
+/** The pauses and the errors for a row that an open transaction holds. */
 import { lockTitleIn } from '../../contract/titles.ts'
 import { MandateError } from '../../errors.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
+
+/** The first and the longest delay before a write is retried after it hit a locked row or lost to a faster rival. */
+export const RETRY_MS = [20, 200] as const
 
 export function lockedRow({ election, metadata }: Claim): MandateError {
   const message = `an open transaction holds the row of the ${lockTitleIn(metadata) ?? `election '${election}'`}`

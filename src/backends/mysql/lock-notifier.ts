@@ -5,7 +5,7 @@
 import type { TableEnv } from '../database/define-database.ts'
 import type { Call, NamedRow } from '../database/election-table.ts'
 import type { Link } from '../database/link.ts'
-import { LOCK_WAIT_S, LockWait, type WatchedLeader } from '../database/lock-wait.ts'
+import { LOCK_WAIT_S, LeaderDeathWatch, type WatchedLeader } from '../database/leader-death-watch.ts'
 import { isElection } from '../database/row-names.ts'
 import type { Connection, ConnectionSource } from './clients.ts'
 import { tablesOf } from './statements.ts'
@@ -19,7 +19,7 @@ const STATEMENTS = {
 export class LockNotifier {
   readonly #link: Link<Connection>
   /** Absent if there is only one connection. */
-  readonly #lockWait: LockWait<Connection> | undefined
+  readonly #deathWatch: LeaderDeathWatch<Connection> | undefined
 
   constructor(link: Link<Connection>, source: ConnectionSource, prefix: string, o: TableEnv) {
     this.#link = link
@@ -34,13 +34,13 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
       return []
     }
     const { isPool, connect: open } = source
-    if (isPool) this.#lockWait = new LockWait({ ...o, open, wait, leaders: 1 })
+    if (isPool) this.#deathWatch = new LeaderDeathWatch({ ...o, open, wait, leaders: 1 })
   }
 
   /** True if the readers of this row will be woken when its leader rings. */
   hears({ name, token, sessionRow }: NamedRow): boolean {
     if (sessionRow === null || !isElection(name)) return false
-    return this.#lockWait?.tryWatch({ election: name, session: sessionRow.id, token }) === true
+    return this.#deathWatch?.tryWatch({ election: name, session: sessionRow.id, token }) === true
   }
 
   /**
@@ -59,6 +59,6 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
   }
 
   async close(): Promise<void> {
-    await this.#lockWait?.close()
+    await this.#deathWatch?.close()
   }
 }

@@ -2,7 +2,7 @@
  * In token mode, a leader's connection holds an advisory lock, which the server frees when the process dies. Each
  * connection uses its own lock key, because the server may be slow to notice that an earlier connection is gone.
  */
-import { LOCK_WAIT_S } from '../database/lock-wait.ts'
+import { LOCK_WAIT_S } from '../database/leader-death-watch.ts'
 import type { TableLocation } from './location.ts'
 import { tablesOf } from './schema.ts'
 

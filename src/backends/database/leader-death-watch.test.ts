@@ -1,7 +1,7 @@
 import { expect, it, vi } from 'vitest'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
-import { LockWait } from './lock-wait.ts'
+import { LeaderDeathWatch } from './leader-death-watch.ts'
 import { Notifier } from './notifier.ts'
 
 const leader = { election: 'job', session: 's', token: 1n }
@@ -24,7 +24,7 @@ function setUp() {
 
 it('opens one connection for each leader, up to its limit', async () => {
   const { clock, options } = setUp()
-  const wait = new LockWait(options)
+  const wait = new LeaderDeathWatch(options)
   for (const session of ['a', 'a', 'b', 'c']) wait.tryWatch({ ...leader, session })
   await clock.advanceAsync(0)
   expect(options.open).toHaveBeenCalledTimes(2)
@@ -32,7 +32,7 @@ it('opens one connection for each leader, up to its limit', async () => {
 
 it('covers() is false until the wait has had time to reach the server', async () => {
   const { clock, options } = setUp()
-  const wait = new LockWait(options)
+  const wait = new LeaderDeathWatch(options)
   expect(wait.tryWatch(leader)).toBe(false)
   await clock.advanceAsync(1)
   expect(wait.tryWatch({ ...leader, election: 'other' })).toBe(false)

@@ -21,7 +21,7 @@ export interface WatchedLeader {
   readonly token: bigint
 }
 
-export interface LockWaitOptions<Open> extends TableEnv {
+export interface LeaderDeathWatchOptions<Open> extends TableEnv {
   readonly open: LinkOptions<Open>['open']
   /**
    * Waits at most LOCK_WAIT_S for this leader's lock, on a connection that took `loginMs` to open. Resolves with a
@@ -32,8 +32,8 @@ export interface LockWaitOptions<Open> extends TableEnv {
   readonly leaders: number
 }
 
-export class LockWait<Open extends { close(): Promise<void> }> {
-  readonly #options: LockWaitOptions<Open>
+export class LeaderDeathWatch<Open extends { close(): Promise<void> }> {
+  readonly #options: LeaderDeathWatchOptions<Open>
   /** The elections whose readers are woken, by the session of their leader. */
   readonly #elections = new Map<string, Set<string>>()
   /** For each wait, the time by which the server has most likely received it, in `clock.monotonicMs()`. */
@@ -41,7 +41,7 @@ export class LockWait<Open extends { close(): Promise<void> }> {
   readonly #links = new Set<Link<Open>>()
   #notBefore = -Infinity
 
-  constructor(options: LockWaitOptions<Open>) {
+  constructor(options: LeaderDeathWatchOptions<Open>) {
     this.#options = options
   }
 

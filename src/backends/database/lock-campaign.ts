@@ -1,0 +1,131 @@
+/**
+ * The campaign for a lock. Locks have short holds, many names, and callers that give up or keep a transaction open, and
+ * each method here adapts one step of `Campaign` to that.
+ *
+ * A lock with an `exactName` may share its election with ordinary candidates, so it has no line and guesses no token.
+ */
+import type { Metadata } from '../../contract/backend.ts'
+import { HELD_BACK_KEY, isHeldBack } from '../../contract/lock-names.ts'
+import { isStoredAsLock } from '../../input/lock-election.ts'
+import { isForbidden } from '../../runtime/session/failures.ts'
+import type { Claim } from '../../runtime/session/store-driver.ts'
+import { Campaign, type CampaignSession, type Leaving } from './campaign.ts'
+import type { DatabaseContext } from './context.ts'
+import type { Bid, NamedRow } from './election-table.ts'
+import { LockLine } from './lock-line.ts'
+import { RETRY_MS } from './locked-row.ts'
+import { TOKEN_FLOOR } from './row-names.ts'
+import { leaderIn, type Snapshot } from './snapshot.ts'
+
+const heldBack = (metadata: Metadata): Metadata => ({ ...metadata, [HELD_BACK_KEY]: '1' })
+
+export class LockCampaign extends Campaign {
+  readonly #line: LockLine | undefined
+  /** The highest token of all deleted rows, as of the last answer. */
+  #floor = 0n
+
+  constructor(context: DatabaseContext, session: CampaignSession, claim: Claim) {
+    const line = isStoredAsLock(claim.election) ? new LockLine(context, session, claim.election) : undefined
+    super(context, session, claim, line)
+    this.#line = line
+  }
+
+  // ---- winning --------------------------------------------------------------------------------------------------
+
+  protected override guessVacancy(): bigint | undefined {
+    return this.#line === undefined
+      ? super.guessVacancy()
+      : this.context.recentLocks.guess(this.claim.election)
+  }
+
+  /** Reads the line together with the lock. */
+  protected override async exchange(bid: Bid | undefined): Promise<Snapshot> {
+    // Nobody waits for a lock that has no row. Without notifications, though, the guess that it has none is often wrong.
+    const hasNoRow = bid?.token === 0n && this.context.notifier.isReceiving
+    const line = hasNoRow ? undefined : this.#line
+    const snapshot = await super.exchange(bid, line?.names)
+    this.#floor = BigInt(snapshot.row(TOKEN_FLOOR).metadata ?? 0)
+    line?.saw(snapshot)
+    return snapshot
+  }
+
+  /**
+   * A guessed bid follows no read, so its `above` may miss rows that a sweep has just deleted. If the server's clock was
+   * also set back, the win could get a token that this lock has had before. Such a win is freed like an old one, and the
+   * next bid knows the floor.
+   */
+  protected override mayBeReused({ token }: NamedRow): boolean {
+    return this.#line !== undefined && token <= this.#floor
+  }
+
+  /** Marks the win in advance if it will be held back. */
+  protected override bidFor(token: bigint): Bid {
+    const { metadata } = this.claim
+    return super.bidFor(token, this.#mustWait ? heldBack(metadata) : metadata)
+  }
+
+  /**
+   * While a win is held back, its metadata says so, because its caller may still give up, and other callers must not
+   * conclude that the work is being done. Normally the bid has written that mark. A failure to change the mark is
+   * ignored, because it would cost the win, and start the wait again.
+   */
+  protected override async holdBack(untilMs: number, win: NamedRow): Promise<void> {
+    const { metadata, signal } = this.claim
+    const isMarked = isHeldBack(leaderIn(win).metadata)
+    if (!isMarked && untilMs <= this.#nowMs) return
+    const show = (shown: Metadata): Promise<unknown> => this.publish(shown, { signal }).catch(() => undefined)
+    if (!isMarked) await show(heldBack(metadata))
+    await super.holdBack(untilMs, win)
+    await show(metadata)
+  }
+
+  // ---- releasing ------------------------------------------------------------------------------------------------
+
+  override async release(leaving: Leaving): Promise<boolean> {
+    const [{ ledMs }, startMs] = [this, this.#nowMs]
+    const isReleased = await super.release(leaving)
+    if (this.#line !== undefined && ledMs !== undefined)
+      this.context.recentLocks.released(this.claim.election, {
+        by: this.session.id,
+        ledMs: ledMs + this.#nowMs - startMs,
+        hadRivals: this.#line.hasOthers,
+      })
+    return isReleased
+  }
+
+  /**
+   * The caller of `release` keeps the campaign, and retries until the store answers. In an outage, a service would pile
+   * up a campaign for every call that has timed out, so a lock leaves its bid to the session after one attempt.
+   */
+  protected override async withdraw(bid: Bid, leaving: Leaving): Promise<void> {
+    try {
+      await super.withdraw(bid, leaving)
+    } catch (error) {
+      if (isForbidden(error)) throw error
+      this.session.withdrawLater({ name: bid.name, token: bid.token })
+    }
+  }
+
+  /** A guarded transaction may outlast its lock's call by a lease, which is no failure. */
+  protected override get lockedRetries(): number {
+    return this.session.leaseMs / RETRY_MS[1]
+  }
+
+  /**
+   * If the row is still locked after a retry, the caller's own transaction probably holds it. That commits only after the
+   * call has returned, so let the call return now.
+   */
+  protected override awaitRetryOfRelease(attempt: number, leaving: Leaving): Promise<void> {
+    if (attempt > 1) leaving.stopWaitingForRelease?.()
+    return super.awaitRetryOfRelease(attempt, leaving)
+  }
+
+  /** Whether a sign of data loss is so recent that a new holder may not begin. */
+  get #mustWait(): boolean {
+    return this.context.dataLoss.workFromMs(this.session) > this.#nowMs
+  }
+
+  get #nowMs(): number {
+    return this.context.env.clock.monotonicMs()
+  }
+}
