@@ -30,7 +30,7 @@ it('opens one connection for each leader, up to its limit', async () => {
   expect(options.open).toHaveBeenCalledTimes(2)
 })
 
-it('covers() is false until the wait has had time to reach the server', async () => {
+it('does not count as watching until the wait has had time to reach the server', async () => {
   const { clock, options } = setUp()
   const wait = new LeaderDeathWatch(options)
   expect(wait.tryWatch(leader)).toBe(false)
@@ -38,4 +38,18 @@ it('covers() is false until the wait has had time to reach the server', async ()
   expect(wait.tryWatch({ ...leader, election: 'other' })).toBe(false)
   await clock.advanceAsync(100)
   expect(wait.tryWatch(leader)).toBe(true)
+})
+
+it('keeps a connection for the next wait, and closes it if none follows', async () => {
+  const { clock, options } = setUp()
+  const close = vi.fn<() => Promise<void>>(async () => undefined)
+  options.open.mockResolvedValue({ close })
+  const watch = new LeaderDeathWatch({ ...options, keepMs: 250, wait: async () => [] })
+  for (const session of ['a', 'b', 'c']) {
+    watch.tryWatch({ ...leader, session })
+    await clock.advanceAsync(200)
+  }
+  expect([options.open.mock.calls.length, close.mock.calls.length]).toEqual([1, 0])
+  await clock.advanceAsync(100)
+  expect(close).toHaveBeenCalledOnce()
 })

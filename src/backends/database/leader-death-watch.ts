@@ -2,6 +2,7 @@
  * Waits for the locks that leaders' processes hold. A process gives up its lock when it releases an election or dies,
  * and the readers of its elections are then woken. Each wait needs its own connection.
  */
+import type { Timer } from '../../seams/clock.ts'
 import { requestWithin } from '../../waiting/within.ts'
 import type { TableEnv } from './define-database.ts'
 import { Link } from './link.ts'
@@ -30,6 +31,8 @@ export interface LeaderDeathWatchOptions<Open> extends TableEnv {
   wait(open: Open, leader: WatchedLeader, loginMs: number): Promise<readonly string[]>
   /** The most leaders to wait for at the same time. */
   readonly leaders: number
+  /** How long a connection is kept for the next wait, which on a busy lock follows at once. @default not at all */
+  readonly keepMs?: number | undefined
 }
 
 export class LeaderDeathWatch<Open extends { close(): Promise<void> }> {
@@ -39,6 +42,7 @@ export class LeaderDeathWatch<Open extends { close(): Promise<void> }> {
   /** For each wait, the time by which the server has most likely received it, in `clock.monotonicMs()`. */
   readonly #arrivesAtMs = new WeakMap<ReadonlySet<string>, number>()
   readonly #links = new Set<Link<Open>>()
+  #idle: { readonly link: Link<Open>; readonly timer: Timer } | undefined
   #notBefore = -Infinity
 
   constructor(options: LeaderDeathWatchOptions<Open>) {
@@ -66,12 +70,13 @@ export class LeaderDeathWatch<Open extends { close(): Promise<void> }> {
 
   async close(): Promise<void> {
     this.#notBefore = Infinity
+    this.#takeIdle()
     await Promise.all([...this.#links].map((link) => link.close()))
   }
 
   async #wait(leader: WatchedLeader, elections: ReadonlySet<string>): Promise<void> {
-    const { env, notifier, connectMs, open, wait } = this.#options
-    const link = new Link({ clock: env.clock, connectMs, open })
+    const { env, notifier, connectMs, open, wait, keepMs } = this.#options
+    const link = this.#takeIdle() ?? new Link({ clock: env.clock, connectMs, open })
     this.#links.add(link)
     const limits = { timeoutMs: (LOCK_WAIT_S + ANSWER_S) * 1000 }
     const startMs = env.clock.monotonicMs()
@@ -89,6 +94,19 @@ export class LeaderDeathWatch<Open extends { close(): Promise<void> }> {
     this.#elections.delete(leader.session)
     const changed = [...elections].map((election) => `- ${leader.session} ${election}`)
     for (const notification of freed.length > 0 ? freed : changed) notifier.received(notification)
+    const mayWaitAgain = env.clock.monotonicMs() >= this.#notBefore
+    if (keepMs === undefined || !mayWaitAgain || this.#idle !== undefined) return this.#drop(link)
+    this.#idle = { link, timer: env.clock.setTimer(keepMs, () => void this.#drop(this.#takeIdle()!)) }
+  }
+
+  #takeIdle(): Link<Open> | undefined {
+    const idle = this.#idle
+    this.#idle = undefined
+    idle?.timer.cancel()
+    return idle?.link
+  }
+
+  async #drop(link: Link<Open>): Promise<void> {
     await link.close()
     this.#links.delete(link)
   }

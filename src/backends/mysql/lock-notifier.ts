@@ -1,6 +1,6 @@
 /**
  * MySQL has no notifications. Instead, each process holds a named lock for its session, which the others wait for, and
- * releases it briefly ("rings") when it changes an election.
+ * releases it briefly ("rings") when it changes an election. The ring travels with that change (`statements.ts`).
  */
 import type { TableEnv } from '../database/define-database.ts'
 import type { Call, NamedRow } from '../database/election-table.ts'
@@ -12,9 +12,11 @@ import { tablesOf } from './statements.ts'
 
 const STATEMENTS = {
   hold: 'SELECT get_lock($1, 0) AS is_held',
-  ring: 'SELECT release_lock($1) AS was_held, get_lock($1, 1) AS is_held',
   drop: 'SELECT release_lock($1) AS was_held',
 }
+
+/** A busy lock has a new holder within this time, and its waiters should not log in again for each. */
+const KEEP_MS = 250
 
 export class LockNotifier {
   readonly #link: Link<Connection>
@@ -34,7 +36,7 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
       return []
     }
     const { isPool, connect: open } = source
-    if (isPool) this.#deathWatch = new LeaderDeathWatch({ ...o, open, wait, leaders: 1 })
+    if (isPool) this.#deathWatch = new LeaderDeathWatch({ ...o, open, wait, leaders: 1, keepMs: KEEP_MS })
   }
 
   /** True if the readers of this row will be woken when its leader rings. */
@@ -44,8 +46,8 @@ FROM ${tablesOf(prefix).election} WHERE name = $1 AND token = $2 AND session IS 
   }
 
   /**
-   * Releases a session's lock briefly (`ring`) or permanently (`drop`), or takes it again (`hold`), since a lock ends
-   * with its connection. It never rejects, because elections fall back to polling without locks.
+   * Releases a session's lock (`drop`), or takes it again (`hold`), since a lock ends with its connection. It
+   * never rejects, because elections fall back to polling without locks.
    */
   async use(how: keyof typeof STATEMENTS, session: string, { signal }: Call): Promise<void> {
     const lock = async ({ locks, query }: Connection): Promise<void> => {
