@@ -4,7 +4,7 @@
  *
  * A lock with an `exactName` may share its election with ordinary candidates, so it has no line and guesses no token.
  */
-import type { Metadata } from '../../contract/backend.ts'
+import type { Metadata, RaisedToken } from '../../contract/backend.ts'
 import { HELD_BACK_KEY, isHeldBack } from '../../contract/lock-names.ts'
 import { isStoredAsLock } from '../../input/lock-election.ts'
 import { isForbidden } from '../../runtime/session/failures.ts'
@@ -23,6 +23,9 @@ export class LockCampaign extends Campaign {
   readonly #line: LockLine | undefined
   /** The highest token of all deleted rows, as of the last answer. */
   #floor = 0n
+  /** How long the last request took. */
+  #requestMs = 0
+  #hasRaised = false
 
   constructor(context: DatabaseContext, session: CampaignSession, claim: Claim) {
     const line = isStoredAsLock(claim.election) ? new LockLine(context, session, claim.election) : undefined
@@ -43,7 +46,9 @@ export class LockCampaign extends Campaign {
     // Nobody waits for a lock that has no row. Without notifications, though, the guess that it has none is often wrong.
     const hasNoRow = bid?.token === 0n && this.context.notifier.isReceiving
     const line = hasNoRow ? undefined : this.#line
+    const startMs = this.#nowMs
     const snapshot = await super.exchange(bid, line?.names)
+    this.#requestMs = this.#nowMs - startMs
     this.#floor = BigInt(snapshot.row(TOKEN_FLOOR).metadata ?? 0)
     line?.saw(snapshot)
     return snapshot
@@ -54,8 +59,9 @@ export class LockCampaign extends Campaign {
    * also set back, the win could get a token that this lock has had before. Such a win is freed like an old one, and the
    * next bid knows the floor.
    */
-  protected override mayBeReused({ token }: NamedRow): boolean {
-    return this.#line !== undefined && token <= this.#floor
+  protected override isNewWin(row: NamedRow): boolean {
+    const mayBeReused = this.#line !== undefined && row.token <= this.#floor
+    return !mayBeReused && super.isNewWin(row)
   }
 
   /** Marks the win in advance if it will be held back. */
@@ -77,6 +83,36 @@ export class LockCampaign extends Campaign {
     if (!isMarked) await show(heldBack(metadata))
     await super.holdBack(untilMs, win)
     await show(metadata)
+  }
+
+  // ---- passing on -----------------------------------------------------------------------------------------------
+
+  /**
+   * Gives the next holder in this process a higher token, by a bid for the row that the campaign holds. Being a bid, it is
+   * durable, and renews the session, whose row would reveal lost data. After a sign of that, the lock is released instead,
+   * because only a new campaign knows how to wait.
+   *
+   * Without an answer, the bid stays open, and `release` withdraws it like any other. The two may arrive in either order:
+   * a release that comes first changes the token that the bid needs, and one that comes second finds the new token.
+   */
+  async raiseToken(withinMs: number): Promise<RaisedToken | undefined> {
+    const [token, line] = [this.token, this.#line]
+    if (token === undefined || line === undefined || this.#mustWait) return undefined
+    if (this.#expectsRival(line) && this.#requestMs >= withinMs) return undefined
+    const row = (await this.bid(token)).row(this.claim.election)
+    // The release has begun, and deals with the bid.
+    if (this.claim.signal.aborted) return undefined
+    const isRaised = this.isNewWin(row)
+    this.holdWith(isRaised ? row.token : token)
+    this.#hasRaised = true
+    // The row is locked by a guarded transaction, or no longer shows our win.
+    if (!isRaised) await this.check(() => Promise.resolve(row))
+    return isRaised && !this.#mustWait ? { token: row.token, isAwaited: line.hasOthers } : undefined
+  }
+
+  /** A process that has passed us the lock may want it back, but cannot have joined the line by the time of our win. */
+  #expectsRival(line: LockLine): boolean {
+    return line.hasOthers || (line.hasJoined && !this.#hasRaised)
   }
 
   // ---- releasing ------------------------------------------------------------------------------------------------

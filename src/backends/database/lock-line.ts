@@ -62,6 +62,11 @@ export class LockLine {
     return this.#others.length > 0
   }
 
+  /** Whether this campaign has had to wait in the line. */
+  get hasJoined(): boolean {
+    return this.#written !== undefined
+  }
+
   get isFirst(): boolean {
     return this.#ahead.length === 0
   }

@@ -1,4 +1,4 @@
-import type { Exclusivity } from '../../contract/backend.ts'
+import type { Candidacy, Exclusivity, RaisedToken } from '../../contract/backend.ts'
 import type { LeadershipBase } from './leadership-api.ts'
 import { HeldLeadershipBase, type Win } from './leadership-base.ts'
 
@@ -27,15 +27,25 @@ export interface Leadership extends LeadershipBase {
 }
 
 export class HeldLeadership extends HeldLeadershipBase implements Leadership {
-  readonly token: bigint
+  /** Only the token of a lock ever changes. */
+  token: bigint
   readonly tokenScope: string
   readonly exclusivity: Exclusivity
+  readonly #candidacy: Candidacy
 
   constructor(win: Win, token: bigint) {
     super(win)
     this.token = token
     this.tokenScope = win.tokenScope
     this.exclusivity = win.settings.exclusivity
+    this.#candidacy = win.candidacy
+  }
+
+  /** For a lock between two holders. See `Candidacy.raiseToken`. */
+  async raiseToken(withinMs: number): Promise<RaisedToken | undefined> {
+    const raised = await this.#candidacy.raiseToken?.(withinMs)
+    if (raised !== undefined) this.token = raised.token
+    return raised
   }
 
   protected get tokenText(): string {
