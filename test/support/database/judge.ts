@@ -20,6 +20,9 @@ interface Term {
   readonly leadership: Leadership
   readonly process: ModelProcess
   readonly sinceMs: number
+  /** A lock's leadership has one term for each of its tokens. */
+  readonly token: bigint
+  isOver: boolean
 }
 
 /** The rules of a trial: one leader at a time, growing tokens, no lasting vacancy, and a healthy leader stays. */
@@ -80,10 +83,18 @@ export class Judge {
       if (isExcused(winner) || isExcused(process)) this.#hasUsedHole = true
       else this.#violated(`${winner.id} leads ${name} beside ${process.id}`)
     }
-    const last = terms.at(-1)?.leadership.token ?? 0n
+    const last = terms.at(-1)?.token ?? 0n
     if (token <= last && !this.#hasUsedHole && !isExcused(winner))
       this.#violated(`the token of ${name} went from ${last} to ${token}`)
-    this.#terms.set(name, [...terms, { leadership, process: winner, sinceMs: this.#nowMs }])
+    this.#terms.set(name, [
+      ...terms,
+      { leadership, process: winner, sinceMs: this.#nowMs, token, isOver: false },
+    ])
+  }
+
+  /** The holder of a lock has ended its work, and the next one waits for a higher token. */
+  passesOn(leadership: Leadership): void {
+    for (const term of this.#valid(leadership.electionName)) term.isOver ||= term.leadership === leadership
   }
 
   ended({ electionName }: Leadership, process: ModelProcess, reason: string): void {
@@ -97,9 +108,9 @@ export class Judge {
     for (const name of this.#hasLostData ? [] : this.#terms.keys()) {
       const { token, sessionRow } = this.#server.read(name)
       const isLive = sessionRow !== null && sessionRow.expiresAtUs >= this.#server.nowUs
-      for (const { leadership, process } of this.#valid(name))
-        if (!isLive || token !== leadership.token)
-          this.#violated(`${process.id} leads ${name} without a lease in the store`)
+      for (const term of this.#valid(name))
+        if (!isLive || token !== term.token)
+          this.#violated(`${term.process.id} leads ${name} without a lease in the store`)
     }
   }
 
@@ -115,7 +126,7 @@ export class Judge {
   }
 
   #valid(name: string): readonly Term[] {
-    return this.#terms.get(name)?.filter(({ leadership }) => leadership.isValid()) ?? []
+    return this.#terms.get(name)?.filter(({ leadership, isOver }) => !isOver && leadership.isValid()) ?? []
   }
 
   #violated(claim: string): void {

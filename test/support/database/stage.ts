@@ -1,6 +1,6 @@
 import type { ElectionTable, View } from '../../../src/backends/database/election-table.ts'
 import { isElection } from '../../../src/backends/database/row-names.ts'
-import type { Leadership } from '../../../src/election/leadership/leadership.ts'
+import type { HeldLeadership, Leadership } from '../../../src/election/leadership/leadership.ts'
 import type { Timer } from '../../../src/seams/clock.ts'
 import { manualClock, type ManualClock } from '../../../src/testing/manual-clock.ts'
 import { seededRandom } from '../../../src/testing/seeded-random.ts'
@@ -33,6 +33,7 @@ export class Stage {
   readonly #server: ModelServer
   readonly #holes = new Holes(LEASE_MS)
   readonly #actors = new Map<string, Actor>()
+  readonly #raising = new Set<Leadership>()
   readonly #fate: Fates
 
   constructor(kind: ServerKind, fate: Fates) {
@@ -84,6 +85,24 @@ export class Stage {
   resign(id: string, name: string): void {
     const { process, leaderships } = this.#actor(id)
     process.clock.setTimer(0, () => void leaderships.get(name)?.resign())
+  }
+
+  /** Passes a lock to the next holder in the process, or releases it if its token cannot be raised. */
+  passOn(id: string, name: string): void {
+    const { process, leaderships } = this.#actor(id)
+    const raise = async (): Promise<void> => {
+      const leadership = leaderships.get(name) as HeldLeadership | undefined
+      if (leadership?.isValid() !== true || this.#raising.has(leadership)) return
+      this.#raising.add(leadership)
+      this.judge.passesOn(leadership)
+      const raised = await leadership.raiseToken(LEASE_MS)
+      this.#raising.delete(leadership)
+      if (raised === undefined || !leadership.isValid()) return leadership.resign()
+      this.note(`${id} raises the token of ${name} to ${raised.token}`)
+      this.judge.led(leadership, process)
+      this.judge.checkStore()
+    }
+    process.clock.setTimer(0, () => void raise())
   }
 
   crash(id: string): void {

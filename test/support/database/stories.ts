@@ -71,6 +71,22 @@ export const STORIES = {
     ],
   },
 
+  /** A lock's token is raised without a waiter and with one, then while the lock is released, and then by its next owner. */
+  'lock-raise': {
+    faultsMs: [1200, 1500],
+    script: [
+      [0, (stage) => stage.campaign('a', LOCK)],
+      [0, (stage) => stage.campaign('b', 'other')],
+      [1200, (stage) => stage.passOn('a', LOCK)],
+      [1220, (stage) => stage.campaign('b', LOCK)],
+      [1260, (stage) => stage.passOn('a', LOCK)],
+      [1300, (stage) => stage.passOn('a', LOCK)],
+      [1340, (stage) => stage.passOn('a', LOCK)],
+      [1340.5, (stage) => stage.resign('a', LOCK)],
+      [1420, (stage) => stage.passOn('b', LOCK)],
+    ],
+  },
+
   /** Somebody deletes the row of an election that has a leader and a standby. */
   'deleted-row': {
     faultsMs: [300, 1300],
