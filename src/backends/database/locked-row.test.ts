@@ -193,4 +193,36 @@ describe.each([
     )
     expect(reports).toEqual([])
   })
+
+  it('makes the lock busy in its own process as in any other', async () => {
+    const { within, own, other } = await behindTransaction()
+    for (const [shop, holder] of [
+      [other, 'another process'],
+      [own, 'an open transaction of this process'],
+    ] as const) {
+      expect(
+        await within(
+          LEASE_MS,
+          shop.tryLock('x', () => undefined, options),
+        ),
+      ).toMatchObject({ ran: false })
+      const call = shop.lock('x', () => undefined, { ...options, waitMs: 100 })
+      await expect(within(LEASE_MS, call)).rejects.toMatchObject({
+        code: 'TIMEOUT',
+        message: expect.stringContaining(holder) as string,
+      })
+    }
+  })
+
+  it('is no reason for its own process to skip the work just after the commit', async () => {
+    const { clock, within, own, commit } = await behindTransaction()
+    await clock.advanceAsync(LEASE_MS)
+    commit()
+    expect(
+      await within(
+        LEASE_MS,
+        own.tryLock('x', () => undefined, options),
+      ),
+    ).toMatchObject({ ran: true })
+  })
 })

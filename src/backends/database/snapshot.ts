@@ -1,5 +1,5 @@
 import { isMetadata, jsonIn } from '../../clients/foreign-data.ts'
-import type { LeaderRecord } from '../../contract/backend.ts'
+import type { LeaderRecord, Metadata } from '../../contract/backend.ts'
 import type { NamedRow, View } from './election-table.ts'
 
 /** The rows of one answer, by name. */
@@ -30,6 +30,10 @@ export class Snapshot {
 
 /** For the row of an election whose session is alive. It is led even if somebody has made its metadata unreadable. */
 export function leaderIn({ holder, token, metadata }: NamedRow): LeaderRecord {
-  const stored = jsonIn(metadata ?? '{}')
-  return { id: holder ?? '', token, metadata: isMetadata(stored) ? stored : {} }
+  return { id: holder ?? '', token, metadata: metadataIn(metadata) }
+}
+
+export function metadataIn(text: string | null): Metadata {
+  const stored = jsonIn(text ?? '{}')
+  return isMetadata(stored) ? stored : {}
 }

@@ -3,10 +3,13 @@
  * dies, nobody could take or release that election, so whoever finds the row locked for a lease ends the transaction.
  */
 import type { BackendEnv } from '../../contract/backend.ts'
+import { lockTitleIn } from '../../contract/titles.ts'
 import { isMandateError, MandateError } from '../../errors.ts'
 import { REMEDY, staleTransactions, terminate } from '../../fencing/postgres/stale-transactions.ts'
 import type { Call, RowVersion } from '../database/election-table.ts'
+import { metadataIn } from '../database/snapshot.ts'
 import type { SqlRequests } from '../database/sql-requests.ts'
+import { isTrue, type Row } from '../database/sql-rows.ts'
 import type { TableLocation } from './location.ts'
 import { tablesOf } from './schema.ts'
 
@@ -49,7 +52,12 @@ export class FrozenTransactions {
       return { name, token: String(token), over_ms: nowMs - sinceMs }
     })
     try {
-      await this.#sql.ask(statementFor(this.#location.sql), [JSON.stringify(given), session], o)
+      const targets = await this.#sql.ask(
+        statementFor(this.#location.sql),
+        [JSON.stringify(given), session],
+        o,
+      )
+      for (const target of targets) if (isTrue(target['has_ended'])) this.#reportEnded(target)
     } catch (cause) {
       if (!isMandateError(cause, 'FORBIDDEN') || this.#hasReported) return
       this.#hasReported = true
@@ -59,15 +67,28 @@ export class FrozenTransactions {
       this.#env.report({ during: 'waiting for a transaction to end', error })
     }
   }
+
+  /** The transaction's own client only gets the error 57P01, which blames an administrator. */
+  #reportEnded({ name, metadata, pid }: Row): void {
+    const lock = lockTitleIn(metadataIn(metadata as string | null))
+    const [title, end] =
+      lock === undefined
+        ? [`election '${String(name)}'`, 'its leadership had ended']
+        : [lock, 'its holder had returned or lost it']
+    const message = `Mandate has ended the database connection with the pid ${String(pid)}, because its fenced transaction was still open a lease after ${end}. The transaction is rolled back`
+    this.#env.report({ during: `transaction of ${title}`, error: new Error(message) })
+  }
 }
 
 /** $1: the locked rows as JSON, $2: the caller's session, whose lease counts if the leader's is gone. */
 function statementFor(prefix: string): string {
   const { election, session } = tablesOf(prefix)
-  return `SELECT ${terminate(`(SELECT stale.*
+  const stale = `(SELECT stale.*, e.name, e.metadata
   FROM json_to_recordset($1::text::json) AS given (name text, token bigint, over_ms float8)
     JOIN ${election} e USING (name, token) LEFT JOIN ${session} s ON s.id = e.session,
     LATERAL ${staleTransactions(`e.tableoid || ' ' || e.name`, 'e.token')} stale
   WHERE given.over_ms * interval '1 ms' >= coalesce(s.lease, (SELECT lease FROM ${session} WHERE id = $2))
-    AND (s.id IS NULL OR EXISTS (SELECT FROM ${election} r WHERE r.name = chr(2) || e.name AND r.token = e.token)))`)}`
+    AND (s.id IS NULL OR EXISTS (SELECT FROM ${election} r WHERE r.name = chr(2) || e.name AND r.token = e.token)))`
+  const columns = 'pid, name, metadata'
+  return `SELECT * FROM (SELECT ${columns}, ${terminate(stale, columns)}) ended (${columns}, has_ended)`
 }

@@ -102,6 +102,11 @@ export class Entry {
       : undefined
   }
 
+  /** Whether an open transaction keeps this candidate's previous leadership in the store. */
+  get isBehindTransaction(): boolean {
+    return this.#candidacy.isBehindTransaction === true
+  }
+
   /** Ends the candidacy, and releases what it won or may still win. Never rejects. */
   release(): Promise<void> {
     if (this.leadership !== undefined) return this.leadership.release()

@@ -66,6 +66,17 @@ export function tryCampaign(
   return attempted
 }
 
+/**
+ * Whether this leader keeps a waiting candidate out, and is at work. A record that names the candidate itself is a win
+ * that is about to arrive, unless a transaction has kept it from its previous leadership.
+ */
+export function isRival(
+  { settings, entry }: CampaignContext,
+  { id, metadata }: Pick<LeaderRecord, 'id' | 'metadata'>,
+): boolean {
+  return (id !== settings.candidateId || entry?.isBehindTransaction === true) && !isHeldBack(metadata)
+}
+
 /** Runs the work if the attempt wins. An error of the work is returned, to keep it apart from those of the campaign. */
 export async function tryWork<T>(
   context: CampaignContext,
@@ -140,14 +151,13 @@ class Attempt implements SingleAttempt {
    * Starts observing only now, so that a vacant election costs no read and the state is no older than the candidacy.
    */
   waiting(): void {
-    const { name, candidateId, backend } = this.#context.settings
+    const { name, backend } = this.#context.settings
     // Such a store keeps listing a dead leader, so only its `rivalIsAlive` event can be trusted.
     if (backend.capabilities.expiry === 'observed' || this.#over.signal.aborted) return
     this.#observation ??= this.#session?.observe(name, {
       led: (record) => {
         this.#unreadable = undefined
-        // If the record names this candidate, its win is about to arrive.
-        if (record.id !== candidateId && !isHeldBack(record.metadata)) this.rivalIsAlive(record)
+        if (isRival(this.#context, record)) this.rivalIsAlive(record)
       },
       vacant: () => (this.#unreadable = undefined),
       unknown: (error) => (this.#unreadable = { error }),

@@ -297,6 +297,7 @@ export class ManagedSession implements Session, CostlySession {
         this.#renewals.renewNow()
       },
       ended: (candidacy, released) => this.#forget(candidacy, released),
+      releaseIsBlocked: (election) => this.#candidacies.get(election)?.earlierReleaseIsBlocked(),
       pause: (tries) => pauseAtMost(env.clock, retryDelayMs(env.random, tries), this.#over.signal),
       awaitOrUnknown: (promise, o) => this.#answer(promise, o),
       abandon: (cause) => this.#abandon(cause),
