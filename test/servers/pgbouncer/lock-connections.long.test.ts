@@ -2,7 +2,7 @@
 import pg from 'pg'
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { createMandate } from '../../../src/app/index.ts'
+import { createMandate, type Lock } from '../../../src/app/index.ts'
 import { postgres, type PostgresDatabase } from '../../../src/backends/postgres.ts'
 import { PostgresTable } from '../../../src/backends/postgres/table.ts'
 import { oldest } from '../oldest-client.ts'
@@ -47,8 +47,11 @@ describe.each(['direct', 'session', 'transaction'] as const)('over a %s connecti
     )
     const shops = backends.map((backend) => createMandate({ name: 'shop', backend, logger: false }))
     let counter = 0
-    const add = async (): Promise<void> => {
+    const tokens: bigint[] = []
+    const add = async (lock: Lock): Promise<void> => {
       const before = counter
+      // Every second holder is fenced, so that the next one needs a higher token.
+      if (before % 2 === 0) tokens.push(lock.token)
       await new Promise((resolve) => setTimeout(resolve, 1))
       counter = before + 1
     }
@@ -60,6 +63,7 @@ describe.each(['direct', 'session', 'transaction'] as const)('over a %s connecti
       shops.flatMap((shop, at) => Array.from({ length: 12 }, (_, n) => serve(shop, `${at}-${n}`))),
     )
     expect(counter).toBe(36)
+    expect(tokens.filter((token, index) => token <= (tokens[index - 1] ?? 0n))).toEqual([])
     await Promise.all(shops.map((shop) => shop.close()))
     await Promise.all(backends.map((backend) => backend.close()))
     const { rows: untouched } = await server.run(SETTINGS)
