@@ -9,6 +9,7 @@ import { ELECTION } from '../../src/testing/conformance/member.ts'
 import type { Scene } from '../../src/testing/conformance/scene.ts'
 import type { ConformanceCase, ConformanceSetup } from '../../src/testing/conformance/setup.ts'
 import { theme } from '../../src/testing/conformance/theme.ts'
+import { watchedTriggers } from './watched-triggers.ts'
 
 const call = { signal: new AbortController().signal }
 
@@ -48,8 +49,8 @@ const definitions = theme('stale requests', ({ it }) => {
 })
 
 /** The cases for a backend with tickets and memos. */
-export function ownCases(setup: ConformanceSetup): readonly ConformanceCase[] {
-  return definitions.map((definition) => ({
+export function ownCases(setup: ConformanceSetup, { watchesMemos = false } = {}): readonly ConformanceCase[] {
+  return [...definitions, ...(watchesMemos ? watchedTriggers : [])].map((definition) => ({
     theme: definition.theme,
     name: definition.claim,
     skipped: undefined,

@@ -92,6 +92,8 @@ export function serverWorld(options: ServerWorldOptions): ConformanceWorld {
 export interface ServerSuite extends ConformanceSetup {
   /** The number of cases that run together, because they mostly wait. @default 6 */
   readonly concurrency?: number
+  /** @default false */
+  readonly watchesMemos?: boolean
   /** A case that fails during a longer pause of this process is repeated. @default a third of the lease */
   readonly toleratedStallMs?: number
   /** The longest time since then that the server took for any answer. @default it is not measured */
@@ -107,7 +109,7 @@ export function playOnServers(suite: ServerSuite, leftOut: readonly string[]): v
   vi.setConfig({ maxConcurrency: concurrency, testTimeout: 180_000 })
   const cases = backendConformance(suite)
   describe(`${suite.name} conforms`, () => {
-    for (const { theme, name, skipped, run } of [...cases, ...ownCases(suite)])
+    for (const { theme, name, skipped, run } of [...cases, ...ownCases(suite, suite)])
       if (skipped === undefined)
         it(
           `${theme}: ${name}`,

@@ -10,18 +10,21 @@ import type { LeaseRequests } from './lease-requests.ts'
 import type { KubernetesObject, LeaseVersion } from './lock-format.ts'
 import { jsonIn } from '../../clients/foreign-data.ts'
 
-export interface LeaseWatch {
+interface Watching {
   readonly requests: LeaseRequests
   readonly env: BackendEnv
   readonly lease: string
-  readonly from: LeaseVersion
-  /** The poll interval if watching is forbidden, in ms. The back-off after failures grows to twice this. */
-  readonly retryMs: number
   /** How long a watch may be silent before it is reopened. */
   silenceMs(): number
   readonly signal: AbortSignal
   /** Called with the current Lease, or with its last state if it was deleted. */
   onEvent(object: KubernetesObject, event: 'changed' | 'deleted'): void
+}
+
+export interface LeaseWatch extends Watching {
+  readonly from: LeaseVersion
+  /** The poll interval if watching is forbidden, in ms. The back-off after failures grows to twice this. */
+  readonly retryMs: number
   /** An event may have been missed, so the listener has to read. */
   lost(): void
 }
@@ -73,12 +76,17 @@ export async function watchLease(watch: LeaseWatch): Promise<never> {
   }
 }
 
+/** Follows the Lease from its present state, until the first problem or the end of the stream. Reports nothing. */
+export async function watchLeaseOnce(watch: Watching): Promise<void> {
+  await oneWatch(watch, null, { at: () => undefined, report: () => undefined })
+}
+
 interface WatchEvents {
   at(version: string): void
   report(kind: WatchEnd, error: unknown): void
 }
 
-async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents): Promise<WatchEnd> {
+async function oneWatch(watch: Watching, from: LeaseVersion, on: WatchEvents): Promise<WatchEnd> {
   const { requests, env, lease, signal } = watch
   const query = {
     timeoutSeconds: String(Math.floor(between(env.random, ...TIMEOUT_SECONDS))),
@@ -121,7 +129,7 @@ async function oneWatch(watch: LeaseWatch, from: LeaseVersion, on: WatchEvents):
  * Opens the stream with a time limit, because a load balancer may accept the connection and never answer. `signal`
  * still ends the stream afterwards.
  */
-async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>): Promise<Readable> {
+async function open(watch: Watching, query: Readonly<Record<string, string>>): Promise<Readable> {
   const { requests, env, lease, signal } = watch
   const over = new AbortController()
   const end = (): void => over.abort()
@@ -140,7 +148,7 @@ async function open(watch: LeaseWatch, query: Readonly<Record<string, string>>):
 }
 
 /** Handles one event, and returns undefined if the watch should continue. */
-function handle(watch: LeaseWatch, line: string, at: (version: string) => void): WatchEnd | undefined {
+function handle(watch: Watching, line: string, at: (version: string) => void): WatchEnd | undefined {
   const event = jsonIn(line) as { readonly type?: unknown; readonly object?: unknown } | undefined
   if (event === undefined) return 'failed'
   const object = (event.object ?? {}) as KubernetesObject & { readonly code?: unknown }

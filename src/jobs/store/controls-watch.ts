@@ -1,12 +1,13 @@
-/** When a process reads the controls. A store's own watch is no alternative, because on MongoDB it slows down other writes. */
+/** When a process reads the controls: after a database's notification, after an event of a store's watch, or by a poll. */
 import type { ReleaseNotices } from '../../contract/backend.ts'
 import { answerWithin } from '../../waiting/within.ts'
+import { MemoWatch } from './memo-watch.ts'
 import { coalesced, type MemoBackend } from './memos.ts'
 
 const POLL_MIN_MS = 2000
 /** A backend with a very long lease is meant to be asked rarely. */
 const POLLS_PER_LEASE = 20
-/** While notifications arrive, one poll in this many is enough to cover a lost one and to detect a silent outage. */
+/** While changes are announced, one poll in this many is enough to cover a lost one and to detect a silent outage. */
 const POLLS_PER_READ = 5
 /** Each refused request may be a line in an audit log. */
 const REFUSED_POLL_MS = 60_000
@@ -29,6 +30,7 @@ export class ControlsWatch {
   readonly #election: string
   readonly #watched: Watched
   readonly #closed: AbortSignal
+  readonly #memoWatch: MemoWatch
   #notices: ReleaseNotices | undefined
   #subscribing: Promise<void> | undefined
   #polling: Promise<void> | undefined
@@ -39,6 +41,7 @@ export class ControlsWatch {
     this.#election = election
     this.#watched = watched
     this.#closed = closed
+    this.#memoWatch = new MemoWatch(backend, election, () => this.wake(), closed)
   }
 
   get isPolling(): boolean {
@@ -62,7 +65,7 @@ export class ControlsWatch {
 
   /** Call it once `closed` has aborted. */
   async ended(): Promise<void> {
-    await Promise.all([this.#polling, this.#subscribing])
+    await Promise.all([this.#polling, this.#subscribing, this.#memoWatch.ended()])
     await this.#notices?.close()
   }
 
@@ -80,11 +83,12 @@ export class ControlsWatch {
     const pollMs = pollIntervalMs(timing)
     for (let polls = 1; !signal.aborted; polls++) {
       await this.listen()
+      if (watched.state() === 'read' && !signal.aborted) this.#memoWatch.resume()
       const ms = watched.state() === 'refused' ? Math.max(pollMs, REFUSED_POLL_MS) : pollMs
       const isWoken = await answerWithin(this.#woken.promise, false, { clock: env.clock, ms, signal })
       this.#woken = Promise.withResolvers()
-      const isCovered =
-        this.#notices?.arrive() === true && watched.state() === 'read' && polls < POLLS_PER_READ
+      const isAnnounced = this.#memoWatch.isUp || this.#notices?.arrive() === true
+      const isCovered = isAnnounced && watched.state() === 'read' && polls < POLLS_PER_READ
       if (signal.aborted || (isCovered && !isWoken)) continue
       polls = 0
       await watched.read()

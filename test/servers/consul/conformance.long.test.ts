@@ -47,7 +47,7 @@ const suite: ServerSuite = {
   create: () => Promise.resolve(worldOn(shared, () => Promise.resolve())),
 }
 
-playOnServers(suite, [
+playOnServers({ ...suite, watchesMemos: true }, [
   'a health check may end a grant before its expiry',
   `no evidence here: ${evidence}`,
   `no restartArbiter here: ${sharing}`,

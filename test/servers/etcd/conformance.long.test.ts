@@ -34,6 +34,7 @@ async function server(): Promise<EtcdEnsemble> {
 playOnServers(
   {
     name: 'etcd',
+    watchesMemos: true,
     capabilities: etcdCapabilities,
     absent: { evidence: 'etcd frees an election by the end of a lease, and takes no hint' },
     leaseMs,

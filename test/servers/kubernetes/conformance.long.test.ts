@@ -61,6 +61,7 @@ const writes = /^(PUT|POST) /
 playOnServers(
   {
     name: 'kubernetes',
+    watchesMemos: true,
     capabilities: kubernetesCapabilities,
     leaseMs,
     // A renewal is due each third of the lease, and may last a third.

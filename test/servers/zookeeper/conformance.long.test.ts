@@ -34,7 +34,7 @@ const onShared: ServerSuite = {
   create: () => Promise.resolve(worldOn(shared, () => Promise.resolve())),
 }
 
-playOnServers(onShared, [
+playOnServers({ ...onShared, watchesMemos: true }, [
   'no evidence here: ZooKeeper frees an election by expiry alone',
   'no restartArbiter here: the server serves other cases too',
 ])

@@ -36,6 +36,7 @@ import { raftCapabilities } from './driver.ts'
 import type { ReplicaProcess } from './replica-process.ts'
 import { ReplicaSearch } from './replica-search.ts'
 import { viewWithoutCluster } from './view-without-cluster.ts'
+import { watchByReleases } from './watch-memo.ts'
 
 /** How long a stopping replica waits for its vote to move. Docker kills a process after 10 s. */
 const HANDOVER_MS = 8000
@@ -61,6 +62,7 @@ export class DiscoveringDriver implements BackendDriver {
     read: async (election, o) => (await this.#drivers.next(o)).memo.read(election, o),
     write: async (election, change, o) => (await this.#drivers.next(o)).memo.write(election, change, o),
     retire: async (election, o) => (await this.#drivers.next(o)).memo.retire(election, o),
+    watch: watchByReleases((election, on) => this.#observe(election, on)),
   }
   readonly #options: DiscoveringOptions
   readonly #env: BackendEnv

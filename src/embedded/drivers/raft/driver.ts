@@ -20,6 +20,7 @@ import { changeMembers, type MembersAccess } from './change-members.ts'
 import { RaftObserver } from './observer.ts'
 import type { MembersChange } from './raft-backend.ts'
 import { RaftSession } from './session.ts'
+import { watchByReleases } from './watch-memo.ts'
 
 /** The driver's network and storage. */
 export interface RaftEdges {
@@ -89,6 +90,7 @@ export class RaftDriver extends EmbeddedDriver<PeerMessage, HolderMessage, Gatew
     this.#options = options
     this.#isPeer = peer !== null
     this.#firstVoters = firstVoters
+    this.memo.watch = watchByReleases((election, on) => this.observe(election, on))
   }
 
   protected createSession(options: EmbeddedSessionOptions<HolderMessage, GatewayMessage>): RaftSession {
