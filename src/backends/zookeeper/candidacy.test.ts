@@ -1,6 +1,7 @@
 /** Tests a candidacy whose znode is deleted at an awkward moment. `test/servers/zookeeper` has tests with a real server. */
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { ZooKeeperError } from '../../clients/zookeeper/error-codes.ts'
+import { lockElectionName } from '../../contract/lock-names.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'
@@ -12,7 +13,7 @@ const dialect = dialects['curator-latch']
 const successor = `${dialect.prefix('0'.repeat(32))}0000000002`
 
 /** The first candidate of an election, with a server that answers in order. */
-function candidate(number = '0000000001') {
+function candidate(number = '0000000001', election = 'job') {
   const clock = manualClock()
   let children: readonly string[] = []
   const watchers: ((event: { type: 'deleted' }) => void)[] = []
@@ -41,7 +42,7 @@ function candidate(number = '0000000001') {
   const host = { client, env, dialect, prove, tokenBase: 0n, candidateId: 'a' } as unknown as ZooKeeperHost
   const lost = vi.fn<Claim['lost']>()
   const claim = {
-    election: 'job',
+    election,
     metadata: {},
     signal: new AbortController().signal,
     lost,
@@ -104,4 +105,42 @@ it('a leader asks for renewals that a quorum has confirmed, since a deposed serv
   const { prove, candidacy } = candidate()
   await candidacy.acquire()
   expect(prove).toHaveBeenLastCalledWith(candidacy, true)
+})
+
+describe('the candidate for a lock', () => {
+  /** The server answers nothing until the three writes of a new candidate have arrived. */
+  function forLock(number: string, election: 'new' | 'existing') {
+    const stage = candidate(number, lockElectionName('shop', 'order'))
+    const { client } = stage
+    const { create } = client
+    const allSent = Promise.withResolvers<void>()
+    Object.assign(client, {
+      multi: () => allSent.promise,
+      create: async (path: string, _data: unknown, { mode }: { mode: string }) => {
+        if (mode !== 'container') return (allSent.resolve(), create(path))
+        await allSent.promise
+        if (election === 'existing') throw new ZooKeeperError('NODEEXISTS', path)
+        return { path }
+      },
+    })
+    return { ...stage, listed: vi.spyOn(client, 'getChildren') }
+  }
+
+  it('wins a free lock in one round trip, and still notices the deletion of its znode', async () => {
+    const { watchers, listed, lost, prove, candidacy } = forLock('0000000000', 'new')
+    expect(await candidacy.acquire()).toBe(5n)
+    expect(listed).not.toHaveBeenCalled()
+    expect(prove).toHaveBeenLastCalledWith(candidacy, true)
+    for (const watcher of watchers) watcher({ type: 'deleted' })
+    expect(lost).toHaveBeenCalledOnce()
+  })
+
+  it.for([
+    ['0000000001', 'new'],
+    ['0000000000', 'existing'],
+  ] as const)('looks for others if it gets the number %s and the election is %s', async ([number, election]) => {
+    const { listed, candidacy } = forLock(number, election)
+    await candidacy.acquire()
+    expect(listed).toHaveBeenCalledOnce()
+  })
 })

@@ -12,6 +12,11 @@ export interface Znode {
   readonly czxid: bigint
 }
 
+interface NewZnode extends Znode {
+  /** Whether the answers to this call have shown that the election never had another candidate. */
+  readonly isFirstEver?: boolean
+}
+
 export class CandidateNode {
   readonly guid: string
   readonly #host: ZooKeeperHost
@@ -36,7 +41,9 @@ export class CandidateNode {
   }
 
   /** @throws ZooKeeperError */
-  async create(metadata: Metadata): Promise<Znode> {
+  async create(metadata: Metadata): Promise<NewZnode> {
+    const withElection = this.#isLock && !this.#isRequested && (await this.#createWithElection(metadata))
+    if (withElection) return withElection
     if (!this.#hasMetadata && Object.keys(metadata).length > 0) await this.writeMetadata(metadata)
     // A create whose answer was lost may have succeeded. A second node would wait for the first one forever
     // (CURATOR-45).
@@ -93,8 +100,7 @@ export class CandidateNode {
     if (node === undefined) return 'absent'
     const deleting = client.delete(node.path)
     // The servers remove only 10,000 empty containers a minute, which locks can outrun. This fails if another waits.
-    if (isStoredAsLock(this.#election))
-      void client.delete(electionPath(this.#election)).catch(() => undefined)
+    if (this.#isLock) void client.delete(electionPath(this.#election)).catch(() => undefined)
     try {
       await deleting
       return 'released'
@@ -104,6 +110,29 @@ export class CandidateNode {
     }
   }
 
+  get #isLock(): boolean {
+    return isStoredAsLock(this.#election)
+  }
+
+  /**
+   * A free lock has no election, so this sends all three requests together, which the server carries out in order.
+   * Resolves with undefined if the election is missing all the same.
+   */
+  async #createWithElection(metadata: Metadata): Promise<NewZnode | undefined> {
+    this.#isRequested = true
+    const writing = this.writeMetadata(metadata)
+    const opening = this.#createContainer()
+    const creating = unlessRefused(this.#createNode(), 'NONODE')
+    const [, opened] = await Promise.allSettled([writing, opening, creating])
+    // The node is noted before any other failure is thrown, so that a release deletes it.
+    const node = (this.#node = await creating)
+    await writing
+    if (node === undefined) return undefined
+    // The servers number the children of a znode from 0, whoever creates them.
+    const isFirstEver = opened.status === 'fulfilled' && this.#host.dialect.numberOf(node.name) === 0
+    return { ...node, isFirstEver }
+  }
+
   async #createNode(): Promise<Znode> {
     const { client, candidateId, acl } = this.#host
     const mode = 'ephemeral-sequential'
@@ -111,15 +140,16 @@ export class CandidateNode {
     return znode(path, stat.czxid)
   }
 
-  /**
-   * Creates the election as a container znode, as Curator does. The servers remove it some time after its last child
-   * is gone.
-   */
   async #createElection(): Promise<void> {
     const { client, acl } = this.#host
     await client.createChroot(acl)
-    const created = client.create(electionPath(this.#election), Buffer.alloc(0), { mode: 'container', acl })
-    await unlessRefused(created, 'NODEEXISTS')
+    await unlessRefused(this.#createContainer(), 'NODEEXISTS')
+  }
+
+  /** An election is a container, as in Curator. The servers remove it some time after its last child is gone. */
+  #createContainer(): Promise<unknown> {
+    const { client, acl } = this.#host
+    return client.create(electionPath(this.#election), Buffer.alloc(0), { mode: 'container', acl })
   }
 
   /**
