@@ -15,9 +15,9 @@ const benchmarks = {
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
   fencing: { about: 'fenced transactions beside plain and hand-written ones', seconds: 60 },
-  locks: { about: 'locks per second beside other libraries, free, hot and fenced', seconds: 300 },
+  locks: { about: 'locks per second beside other libraries, free, hot, fenced and in lists', seconds: 400 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
-  triggers: { about: 'how soon a trigger returns and its work starts, beside job queues', seconds: 130 },
+  triggers: { about: 'how soon a trigger returns and its work starts, beside job queues', seconds: 140 },
   ticks: { about: 'one tick on 3, 30 and 300 replicas', seconds: 180 },
   bursts: { about: 'how soon one job and a thousand jobs start', seconds: 180 },
   schedules: { about: 'a schedule for each of 10,000 customers, beside job queues', seconds: 120 },
@@ -44,6 +44,7 @@ ${list(all.filter((name) => !published.includes(name)))}
 
   --quick         a small trial run that writes nothing
   --only STORE    measures one store and writes nothing
+  --previous      in `locks`, also measures the previous release, whose figures are only printed
   --prepare       installs the alternatives, without measuring
   --no-prepare    skips that step`
 

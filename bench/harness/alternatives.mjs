@@ -11,8 +11,7 @@ export const requireAlternative = createRequire(alternatives)
 
 export const versionOf = (name) => manifestIn(alternatives).dependencies[name]
 
-/** The name of a package without its scope, and its version. */
-export const withVersion = (name) => `${name.split('/').at(-1)} ${versionOf(name)}`
+export const withVersion = (name) => `${name} ${versionOf(name)}`
 
 export function installAlternatives() {
   const isInstalled = ([name, version]) => {

@@ -37,8 +37,9 @@ export async function attempt(what, measure) {
 }
 
 export function openSection(name, stores) {
-  const usage = `npm run bench -- ${name} [--quick] [--only ${stores.join('|')}]`
-  const { quick, only } = readOptions({ quick: { type: 'boolean' }, only: { type: 'string' } }, usage)
+  const usage = `npm run bench -- ${name} [--quick] [--previous] [--only ${stores.join('|')}]`
+  const options = { quick: { type: 'boolean' }, previous: { type: 'boolean' }, only: { type: 'string' } }
+  const { quick, previous, only } = readOptions(options, usage)
   if (only !== undefined && !stores.includes(only)) fail(usage)
   const loadBefore = load()
 
@@ -63,5 +64,5 @@ export function openSection(name, stores) {
   }
 
   const publish = (...paragraphs) => publishIn(name, ...paragraphs)
-  return { quick, stores: only === undefined ? stores : [only], publish, publishIn, writeFile }
+  return { quick, previous, stores: only === undefined ? stores : [only], publish, publishIn, writeFile }
 }

@@ -64,10 +64,11 @@ export const contenders = {
   },
 }
 
-export function mandate(store, second = 0) {
+/** @param {(url: string) => object} optionsFor */
+export function mandate(store, second = 0, optionsFor = (url) => ({ database: url })) {
   async function open(url, options) {
     const [{ createJobs }, backends] = await Promise.all([import('mandate/jobs'), import(`mandate/${store}`)])
-    const backend = backends[store]({ database: url, logger: false })
+    const backend = backends[store]({ ...optionsFor(url), logger: false })
     return createJobs({ name: QUEUE, backend, timezone: 'UTC', logger: false, ...options })
   }
   return {

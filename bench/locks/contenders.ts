@@ -1,16 +1,24 @@
 // Each contender connects to a store, and gives the function that runs some work under a lock.
+import { createRequire } from 'node:module'
+import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Backend } from 'mandate'
+import type * as App from 'mandate/app'
+import type * as Postgres from 'mandate/postgres'
 import type { Store } from './servers.ts'
 import { requireAlternative, versionOf, withVersion } from '../harness/alternatives.mjs'
 
-export type WithLock = (name: string, work: () => Promise<void>) => Promise<unknown>
+/** `names` are sorted, so that a peer can take them one after the other without a deadlock. */
+export type WithLock = (names: readonly string[], work: () => Promise<void>) => Promise<unknown>
 
 /** `fenced` also keeps the writes of a former holder out. Most peers have no way to do that. */
 export interface Contender {
   readonly lock: WithLock
   readonly fenced?: WithLock
 }
+
+/** `folder` has the build of Mandate that is measured. */
+type Connect = (url: string, folder: string) => Contender | Promise<Contender>
 
 interface Held {
   release(): Promise<unknown>
@@ -24,26 +32,47 @@ const LEASE_MS = 10_000
 /** The alternatives are installed apart, so the compiler knows only what is declared where they are used. */
 const alternative = <T>(name: string): T => requireAlternative(name) as T
 
-const holding = (acquire: (name: string) => Promise<Held>): Contender => ({
-  async lock(name, work) {
-    const held = await acquire(name)
+const holdingAll = (acquire: (names: readonly string[]) => Promise<Held>): Contender => ({
+  async lock(names, work) {
+    const held = await acquire(names)
     await work().finally(() => held.release())
   },
 })
 
-/** Reading the token is all that a fence costs the lock. The resource that checks it is not measured. */
-async function mandate(store: Store, options: object): Promise<Contender> {
-  const { createMandate } = await import('mandate/app')
-  const backends = (await import(`mandate/${store}`)) as Record<Store, (options: object) => Backend>
-  const { lock } = createMandate({ name: 'bench', backend: backends[store](options), logger: false })
-  return { lock, fenced: (name, work) => lock(name, ({ token }) => work().then(() => token)) }
-}
+/** For a peer that knows no lists. */
+const holding = (acquire: (name: string) => Promise<Held>): Contender =>
+  holdingAll(async (names) => {
+    if (names.length === 1) return acquire(names[0]!)
+    const held: Held[] = []
+    for (const name of names) held.push(await acquire(name))
+    return { release: () => Promise.all(held.map((each) => each.release())) }
+  })
 
-async function mandateOnPostgres(url: string): Promise<Contender> {
-  const [{ createMandate }, { postgres }] = [await import('mandate/app'), await import('mandate/postgres')]
+/** Loads an entry point of the package that was built in `folder`. */
+const entryOf = <T>(folder: string, name: string): T =>
+  createRequire(join(folder, 'package.json'))(`mandate/${name}`) as T
+
+/** A single name is passed as such, which is also all that releases without lists understand. */
+const takingLists =
+  (lock: App.Mandate['lock']): WithLock =>
+  (names, work) =>
+    names.length === 1 ? lock(names[0]!, work) : lock(names, work)
+
+/** Reading the token is all that a fence costs the lock. The resource that checks it is not measured. */
+const mandate =
+  (store: Store, optionsFor: (url: string) => object = (database) => ({ database })): Connect =>
+  (url, folder) => {
+    const backends = entryOf<Record<Store, (options: object) => Backend>>(folder, store)
+    const backend = backends[store](optionsFor(url))
+    const { lock } = entryOf<typeof App>(folder, 'app').createMandate({ name: 'bench', backend, logger: false })
+    return { lock: takingLists(lock), fenced: ([name], work) => lock(name!, ({ token }) => work().then(() => token)) }
+  }
+
+async function mandateOnPostgres(url: string, folder: string): Promise<Contender> {
   const database = new (await import('pg')).Pool({ connectionString: url })
-  const { lock, guard } = createMandate({ name: 'bench', backend: postgres({ database }), logger: false })
-  return { lock, fenced: (name, work) => lock(name, (held) => guard.transaction(held, work)) }
+  const backend = entryOf<typeof Postgres>(folder, 'postgres').postgres({ database })
+  const { lock, guard } = entryOf<typeof App>(folder, 'app').createMandate({ name: 'bench', backend, logger: false })
+  return { lock: takingLists(lock), fenced: ([name], work) => lock(name!, (held) => guard.transaction(held, work)) }
 }
 
 function redisAt(url: string): object {
@@ -73,10 +102,12 @@ async function advisoryLock(url: string): Promise<Contender> {
     await client.query(lock)
     return { release: () => client.query(unlock).finally(() => client.release()) }
   }
-  const inSession = holding(async (name) => {
+  const inSession = holdingAll(async (names) => {
     const client = await pool.connect()
-    const call = (what: string) =>
-      client.query({ name: what, text: `SELECT ${what}(hashtextextended($1, 0))`, values: [name] })
+    const call = (what: string) => {
+      const calls = names.map((_, index) => `${what}(hashtextextended($${index + 1}, 0))`)
+      return client.query({ name: `${what} ${names.length}`, text: `SELECT ${calls.join()}`, values: [...names] })
+    }
     await call('pg_advisory_lock')
     return { release: () => call('pg_advisory_unlock').finally(() => client.release()) }
   })
@@ -89,10 +120,11 @@ async function advisoryLock(url: string): Promise<Contender> {
 
 async function getLock(url: string): Promise<Contender> {
   const pool = (await import('mysql2/promise')).createPool(url)
-  return holding(async (name) => {
+  return holdingAll(async (names) => {
     const client = await pool.getConnection()
-    await client.execute('SELECT GET_LOCK(?, 3600)', [name])
-    return { release: () => client.execute('SELECT RELEASE_LOCK(?)', [name]).finally(() => client.release()) }
+    const call = (what: string) => client.execute(`SELECT ${names.map(() => what).join()}`, [...names])
+    await call('GET_LOCK(?, 3600)')
+    return { release: () => call('RELEASE_LOCK(?)').finally(() => client.release()) }
   })
 }
 
@@ -139,7 +171,7 @@ function redlock(url: string): Contender {
   ) => { using(names: string[], ms: number, work: () => Promise<void>): Promise<void> }
   const { Redlock } = alternative<{ Redlock: Redlock }>('@sesamecare-oss/redlock')
   const locks = new Redlock([redisAt(url)], { retryCount: -1, retryDelay: POLL_MS, retryJitter: POLL_MS / 2 })
-  return { lock: (name, work) => locks.using([name], LEASE_MS, work) }
+  return { lock: (names, work) => locks.using([...names], LEASE_MS, work) }
 }
 
 /** Its lock cannot wait, so this tries again as the polling peers do. */
@@ -160,19 +192,22 @@ function etcd3(url: string): Contender {
   })
 }
 
-export const contenders: Record<Store, Record<string, (url: string) => Contender | Promise<Contender>>> = {
+/** Mandate comes first. */
+export const contenders: Record<Store, Record<string, Connect>> = {
   postgres: {
     Mandate: mandateOnPostgres,
     'advisory lock': advisoryLock,
     [`verrou ${versionOf('@verrou/core')}`]: verrouOnKnex,
   },
   redis: {
-    Mandate: (database) => mandate('redis', { database }),
+    Mandate: mandate('redis'),
     [withVersion('redis-semaphore')]: semaphore,
     [withVersion('@sesamecare-oss/redlock')]: redlock,
     [`verrou ${versionOf('@verrou/core')}`]: verrouOnRedis,
   },
-  mysql: { Mandate: (database) => mandate('mysql', { database }), '`GET_LOCK()`': getLock },
-  mongodb: { Mandate: (database) => mandate('mongodb', { database }), 'a unique document': uniqueDocument },
-  etcd: { Mandate: (url) => mandate('etcd', { endpoints: [url] }), [withVersion('etcd3')]: etcd3 },
+  mysql: { Mandate: mandate('mysql'), '`GET_LOCK()`': getLock },
+  mongodb: { Mandate: mandate('mongodb'), 'a unique document': uniqueDocument },
+  etcd: { Mandate: mandate('etcd', (url) => ({ endpoints: [url] })), [withVersion('etcd3')]: etcd3 },
+  zookeeper: { Mandate: mandate('zookeeper', (url) => ({ servers: [url] })) },
+  raft: { Mandate: mandate('raft', (url) => ({ peers: JSON.parse(url) as unknown })) },
 }

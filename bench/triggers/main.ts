@@ -6,6 +6,7 @@ import { duration } from '../harness/page.mjs'
 import { startWorker, until } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
+import { etcd } from '../servers/coordinators.mjs'
 import { mysql, postgres, redis } from '../servers/databases.mjs'
 import { installed } from '../servers/serve.mjs'
 import { contenders, type ContenderName } from './contenders.ts'
@@ -51,6 +52,7 @@ const WHERE_POLLED: Situation = { title: 'empty work', trials: 9, pauseMs: (shar
 const starters: Readonly<Record<string, () => Promise<Server>>> = {
   postgres,
   redis,
+  etcd,
   mysql,
   async mongodb() {
     installed('mongodb')
@@ -120,7 +122,7 @@ try {
     ),
   )
   const paragraphs: string[] = []
-  const [notified, polled] = [namesOn('postgres', 'redis'), namesOn('mysql', 'mongodb')]
+  const [notified, polled] = [namesOn('postgres', 'redis', 'etcd'), namesOn('mysql', 'mongodb')]
   if (notified.length > 0) {
     const rows = []
     for (const situation of WHERE_NOTIFIED)
