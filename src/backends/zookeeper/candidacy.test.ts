@@ -138,9 +138,12 @@ describe('the candidate for a lock', () => {
   it.for([
     ['0000000001', 'new'],
     ['0000000000', 'existing'],
-  ] as const)('looks for others if it gets the number %s and the election is %s', async ([number, election]) => {
-    const { listed, candidacy } = forLock(number, election)
-    await candidacy.acquire()
-    expect(listed).toHaveBeenCalledOnce()
-  })
+  ] as const)(
+    'looks for others if it gets the number %s and the election is %s',
+    async ([number, election]) => {
+      const { listed, candidacy } = forLock(number, election)
+      await candidacy.acquire()
+      expect(listed).toHaveBeenCalledOnce()
+    },
+  )
 })
