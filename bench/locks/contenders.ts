@@ -64,15 +64,29 @@ const mandate =
   (url, folder) => {
     const backends = entryOf<Record<Store, (options: object) => Backend>>(folder, store)
     const backend = backends[store](optionsFor(url))
-    const { lock } = entryOf<typeof App>(folder, 'app').createMandate({ name: 'bench', backend, logger: false })
-    return { lock: takingLists(lock), fenced: ([name], work) => lock(name!, ({ token }) => work().then(() => token)) }
+    const { lock } = entryOf<typeof App>(folder, 'app').createMandate({
+      name: 'bench',
+      backend,
+      logger: false,
+    })
+    return {
+      lock: takingLists(lock),
+      fenced: ([name], work) => lock(name!, ({ token }) => work().then(() => token)),
+    }
   }
 
 async function mandateOnPostgres(url: string, folder: string): Promise<Contender> {
   const database = new (await import('pg')).Pool({ connectionString: url })
   const backend = entryOf<typeof Postgres>(folder, 'postgres').postgres({ database })
-  const { lock, guard } = entryOf<typeof App>(folder, 'app').createMandate({ name: 'bench', backend, logger: false })
-  return { lock: takingLists(lock), fenced: ([name], work) => lock(name!, (held) => guard.transaction(held, work)) }
+  const { lock, guard } = entryOf<typeof App>(folder, 'app').createMandate({
+    name: 'bench',
+    backend,
+    logger: false,
+  })
+  return {
+    lock: takingLists(lock),
+    fenced: ([name], work) => lock(name!, (held) => guard.transaction(held, work)),
+  }
 }
 
 function redisAt(url: string): object {
@@ -106,7 +120,11 @@ async function advisoryLock(url: string): Promise<Contender> {
     const client = await pool.connect()
     const call = (what: string) => {
       const calls = names.map((_, index) => `${what}(hashtextextended($${index + 1}, 0))`)
-      return client.query({ name: `${what} ${names.length}`, text: `SELECT ${calls.join()}`, values: [...names] })
+      return client.query({
+        name: `${what} ${names.length}`,
+        text: `SELECT ${calls.join()}`,
+        values: [...names],
+      })
     }
     await call('pg_advisory_lock')
     return { release: () => call('pg_advisory_unlock').finally(() => client.release()) }

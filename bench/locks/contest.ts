@@ -69,7 +69,12 @@ export type Figures = NonNullable<Awaited<ReturnType<typeof turn>>>
  * The contenders take turns, so that whatever else the machine does affects them alike. Resolves with the medians of
  * each, or with undefined for one that cannot do this.
  */
-export async function contest(fleets: readonly Fleet[], url: string, scenario: Scenario, { rounds, turnMs }: Pace) {
+export async function contest(
+  fleets: readonly Fleet[],
+  url: string,
+  scenario: Scenario,
+  { rounds, turnMs }: Pace,
+) {
   const turns = fleets.map((): Figures[] => [])
   // This only opens the connections.
   for (const fleet of fleets) await turn(fleet, url, { ...scenario, hotNames: 0, workMs: 0 }, 100)

@@ -6,7 +6,22 @@ import { startWorker } from '../harness/processes.mjs'
 import { startProxy } from '../harness/proxy.mjs'
 import { attempt, openSection, progress } from '../harness/section.mjs'
 import { contenders } from './contenders.ts'
-import { AT_RANDOM, contest, FREE_LIST, HOT, HOT_AND_FENCED, HOT_AND_LONG, MANY, MANY_AT_WORK, ONE, PROCESSES, REPLICAS, TRANSFERS, turn, type Fleet } from './contest.ts'
+import {
+  AT_RANDOM,
+  contest,
+  FREE_LIST,
+  HOT,
+  HOT_AND_FENCED,
+  HOT_AND_LONG,
+  MANY,
+  MANY_AT_WORK,
+  ONE,
+  PROCESSES,
+  REPLICAS,
+  TRANSFERS,
+  turn,
+  type Fleet,
+} from './contest.ts'
 import type { ProcessSettings } from './process.ts'
 import { servers, type Server, type Store } from './servers.ts'
 import { comparison, publishedTables, rateText, type Row } from './tables.ts'
@@ -50,7 +65,9 @@ async function withSlowCommits(server: Server, url: string, fleets: readonly Fle
   const results = await contest(fleets, url, REPLICAS, pace)
   await configure(0)
   await client.end()
-  const rates = Object.keys(contenders.postgres).map((name, index) => `${name} ${rateText(results[index]!.perSecond)}`)
+  const rates = Object.keys(contenders.postgres).map(
+    (name, index) => `${name} ${rateText(results[index]!.perSecond)}`,
+  )
   return wrap(
     `With ${duration(SLOW_COMMIT_MS)} added to each commit, ${REPLICAS.processes * REPLICAS.callers} replicas with one ` +
       `caller each took this many free locks a second: ${rates.join(', ')}.`,
@@ -78,7 +95,9 @@ async function paragraphsFor(store: Store, server: Server): Promise<string[]> {
     names.map((contender) => startFleet({ store, contender, folder: checkout.folder })),
   )
   // The previous release comes last, and takes part only in the contests that it is compared in.
-  const all = previous ? [...fleets, await startFleet({ store, contender: 'Mandate', folder: previous.folder })] : fleets
+  const all = previous
+    ? [...fleets, await startFleet({ store, contender: 'Mandate', folder: previous.folder })]
+    : fleets
   const distant = await atDistance(server)
   const { url } = distant
   try {

@@ -99,7 +99,8 @@ async function run(load: Load): Promise<Result | null> {
   }
   const call = async (caller: number): Promise<void> => {
     const counters = hot === undefined ? [] : drawn(listOf, hot.count)
-    const wanted = hot === undefined ? Array.from({ length: listOf }, newName) : counters.map((each) => hot.prefix + each)
+    const wanted =
+      hot === undefined ? Array.from({ length: listOf }, newName) : counters.map((each) => hot.prefix + each)
     const askedMs = now()
     await locks[caller % count]!(wanted.sort(), () => work(askedMs, counters))
     result.durations.push(now() - askedMs)

@@ -30,7 +30,15 @@ async function raft(): Promise<Server> {
 }
 
 const { postgres, redis, mysql, etcd, zookeeper } = stores
-const all = { postgres, redis, mysql, mongodb: { title: 'MongoDB', start: mongodb }, etcd, zookeeper, raft: { title: 'Raft', start: raft } }
+const all = {
+  postgres,
+  redis,
+  mysql,
+  mongodb: { title: 'MongoDB', start: mongodb },
+  etcd,
+  zookeeper,
+  raft: { title: 'Raft', start: raft },
+}
 
 export type Store = keyof typeof all
 export const servers = all as Record<Store, { readonly title: string; start(): Promise<Server> }>

@@ -2,7 +2,17 @@
 import { duration, integer, table } from '../harness/page.mjs'
 import { FREE_LIST, type Figures } from './contest.ts'
 
-type Contest = 'one' | 'near' | 'many' | 'atWork' | 'random' | 'hot' | 'fenced' | 'long' | 'list' | 'transfers'
+type Contest =
+  | 'one'
+  | 'near'
+  | 'many'
+  | 'atWork'
+  | 'random'
+  | 'hot'
+  | 'fenced'
+  | 'long'
+  | 'list'
+  | 'transfers'
 
 /** A contender's figures in each contest. */
 export type Row = Readonly<Record<Contest, Figures | undefined>> & {
@@ -50,7 +60,10 @@ export function publishedTables(store: string, rows: readonly Row[]): string[] {
   const cells = (row: Row, title: string, columns: Columns) => ({
     [`${title} on ${store}`]: row.name,
     ...Object.fromEntries(
-      Object.entries(columns).map(([head, [contest, figure]]) => [head, textOf(row[contest]?.[figure], figure)]),
+      Object.entries(columns).map(([head, [contest, figure]]) => [
+        head,
+        textOf(row[contest]?.[figure], figure),
+      ]),
     ),
   })
   return [
