@@ -44,7 +44,7 @@ ${list(all.filter((name) => !published.includes(name)))}
 
   --quick         a small trial run that writes nothing
   --only STORE    measures one store and writes nothing
-  --previous      in `locks`, also measures the previous release, whose figures are only printed
+  --previous      for locks, also measures the previous release, whose figures are only printed
   --prepare       installs the alternatives, without measuring
   --no-prepare    skips that step`
 
