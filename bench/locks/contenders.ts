@@ -227,5 +227,5 @@ export const contenders: Record<Store, Record<string, Connect>> = {
   mongodb: { Mandate: mandate('mongodb'), 'a unique document': uniqueDocument },
   etcd: { Mandate: mandate('etcd', (url) => ({ endpoints: [url] })), [withVersion('etcd3')]: etcd3 },
   zookeeper: { Mandate: mandate('zookeeper', (url) => ({ servers: [url] })) },
-  raft: { Mandate: mandate('raft', (url) => ({ peers: JSON.parse(url) as unknown })) },
+  raft: { Mandate: mandate('raft', (url) => JSON.parse(url) as object) },
 }

@@ -17,16 +17,20 @@ async function mongodb(): Promise<Server> {
   return { url: urlOf(address), port: Number(address.split(':')[1]), close: () => set.close() }
 }
 
-/** Three voters in processes of their own, for which the contenders are clients. `url` is their list as JSON. */
+/** Three voters in processes of their own, for which the contenders are clients. `url` is their options as JSON. */
 async function raft(): Promise<Server> {
   const options = await raftVoters()
+  // The default name is made of the addresses, which differ behind a proxy.
+  const cluster = 'bench'
   const script = new URL('../cost/process.mjs', import.meta.url)
-  const voters = await Promise.all(options.map((voter) => startWorker(script, { voter })))
+  const voters = await Promise.all(
+    options.map((voter) => startWorker(script, { voter: { ...voter, cluster } })),
+  )
   await voters[0]!.ask('raftLeader')
   const peers: Record<string, string> = options[0]!.peers
   const [port, ...otherPorts] = Object.values(peers).map((address) => Number(address.split(':')[1]))
   const close = () => Promise.all(voters.map((voter) => voter.kill()))
-  return { url: JSON.stringify(peers), port: port!, otherPorts, close }
+  return { url: JSON.stringify({ peers, cluster }), port: port!, otherPorts, close }
 }
 
 const { postgres, redis, mysql, etcd, zookeeper } = stores
