@@ -16,7 +16,7 @@ export default {
     'test/upgrade/replica.ts',
     'test/servers/fixtures/stopping-programs.mjs',
     'scripts/matrix/{other-runtime.mjs,job.ts}',
-    'scripts/site/config.ts',
+    'scripts/site/{config,typedoc-plugin}.ts',
     'scripts/workflows.ts',
     'scripts/newest.mjs',
     'scripts/newest/checks.mjs',

@@ -9,6 +9,7 @@ import { buildPlayground } from './playground.mjs'
 import { generateApi } from './site/api.ts'
 import type { Settings } from './site/config.ts'
 import { deadLinks } from './site/dead-links.ts'
+import { withGuides } from './site/guides.ts'
 import { llmsFiles } from './site/llms.ts'
 import { collectPages, type Tree } from './site/pages.ts'
 import { sidebarsOf } from './site/sidebar.ts'
@@ -88,8 +89,8 @@ async function addPlayground(): Promise<void> {
 async function build(): Promise<void> {
   install()
   rmSync(source, { recursive: true, force: true })
-  const { pages: written, pictures } = collectPages(readTree())
-  const pages = new Map([...written, ...generateApi(root, site)])
+  const { pages: written, pictures } = collectPages(readTree(), repository)
+  const pages = new Map([...written, ...withGuides(generateApi(root, site), written)])
   write(source, pages)
   for (const path of pictures) cpSync(join(root, path), join(source, path))
   configure({ base, repository, sidebar: sidebarsOf(pages) })

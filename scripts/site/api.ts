@@ -1,27 +1,39 @@
 // The API reference, which TypeDoc generates from the docstrings: one page for each entry point.
 import { execFileSync } from 'node:child_process'
-import { globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { entries } from '../entries.mjs'
 import type { Pages } from './pages.ts'
 
 const OPTIONS = {
-  // The second plugin adds the types that are not exported, such as the one with the methods of `Mandate`.
-  plugin: ['typedoc-plugin-markdown', 'typedoc-plugin-missing-exports'],
+  // The second plugin adds the types that are not exported, but that a declaration mentions.
+  plugin: ['typedoc-plugin-markdown', 'typedoc-plugin-missing-exports', './typedoc-plugin.ts'],
   placeInternalsInOwningModule: true,
   skipErrorChecking: true,
   logLevel: 'Warn',
   out: 'out',
-  router: 'module',
+  router: 'application',
   readme: 'none',
   entryFileName: 'index.md',
-  groupOrder: ['Functions', 'Classes', 'Interfaces', 'Type Aliases', 'Variables', '*'],
+  groupOrder: [
+    'The application',
+    'Functions',
+    'Methods',
+    'Classes',
+    'Interfaces',
+    'Type Aliases',
+    'Variables',
+    '*',
+  ],
+  // Many defaults are words, which would be shown as code.
+  jsDocCompatibility: { defaultTag: false },
   disableSources: true,
   excludeExternals: true,
   expandObjects: true,
   expandParameters: true,
   hideBreadcrumbs: true,
   hidePageHeader: true,
+  pageTitleTemplates: { member: '{name}' },
   sanitizeComments: true,
   useCodeBlocks: true,
   useCustomAnchors: true,
@@ -39,8 +51,9 @@ const INTRODUCTION = `# Generated API reference
 These pages are generated from the package's declarations. They list everything that it exports, and also the types that
 those declarations mention but that you cannot import.
 
-Most applications need only \`mandate/app\` and one backend. The [manual's API page](../docs/reference/api.md) is a
-shorter place to start.
+Most programs need only [\`createMandate()\`](mandate/app.md#createmandate), the methods of
+[the application](mandate/application.md) that it returns, and one backend. The
+[manual's API page](../docs/reference/api.md) is a shorter place to start.
 `
 
 /** What several entry points export is described on the page of the first, which should be the one that most people use. */
@@ -53,6 +66,7 @@ export function generateApi(root: string, tools: string): Pages {
   const folder = join(tools, 'api')
   rmSync(folder, { recursive: true, force: true })
   mkdirSync(folder)
+  cpSync(join(import.meta.dirname, 'typedoc-plugin.ts'), join(folder, 'typedoc-plugin.ts'))
   // TypeDoc names a module after its file, unless its comment gives it the name that users import.
   const entryPoints = modules.map(({ specifier, source }, at) => {
     const [path, original] = [join(folder, `${at}.ts`), join(root, source)]
@@ -74,8 +88,27 @@ export function generateApi(root: string, tools: string): Pages {
 
   const out = join(folder, 'out')
   const pages = new Map(
-    globSync('**/*.md', { cwd: out }).map((path) => [`api/${path}`, readFileSync(join(out, path), 'utf8')]),
+    globSync('**/*.md', { cwd: out }).map((path) => [
+      `api/${path}`,
+      withReExportsFirst(readFileSync(join(out, path), 'utf8')),
+    ]),
   )
   const list = modules.map(({ specifier }) => `- [\`${specifier}\`](${specifier}.md)\n`).join('')
   return pages.set('api/index.md', `${INTRODUCTION}\n${list}`)
+}
+
+/**
+ * TypeDoc ends a page with a heading for each name that another page describes. That would hide `createMandate` at the
+ * bottom of the root's page, so these names become one paragraph at the top. Functions come before types.
+ */
+function withReExportsFirst(page: string): string {
+  const [own = '', references] = page.split(/^## References$/m)
+  if (references === undefined) return page
+  const found = [...references.matchAll(/^### (\S+).*\n\n.*\]\((.*)\)$/gm)]
+  const isType = ([, name = '']: RegExpExecArray): number => Number(/^[A-Z]/.test(name))
+  const links = found.toSorted((a, b) => isType(a) - isType(b)).map(([, name, href]) => `[${name}](${href})`)
+  return own.replace(
+    /^(?=## )|(?![^])/m,
+    () => `These exports are described on other pages: ${links.join(' · ')}\n\n`,
+  )
 }

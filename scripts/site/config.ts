@@ -1,6 +1,6 @@
 // The configuration of VitePress. scripts/site.ts copies it beside the pages, and writes its settings.
 import { readFileSync } from 'node:fs'
-import { slugify } from './markdown.ts'
+import { labelProseTables, slugify, type Token } from './markdown.ts'
 import { isSearched, miniSearch } from './search.ts'
 import type { Sidebars } from './sidebar.ts'
 
@@ -24,6 +24,7 @@ type Rule = (
 
 /** The members of markdown-it that are used here. VitePress, which has their types, is not installed. */
 interface Markdown {
+  readonly core: { readonly ruler: { push(name: string, rule: (state: { tokens: Token[] }) => void): void } }
   readonly renderer: { readonly rules: Record<'image' | 'code_inline', Rule> }
   render(text: string, page: Page): string
 }
@@ -32,7 +33,8 @@ const { base, repository, sidebar } = JSON.parse(
   readFileSync('pages/.vitepress/settings.json', 'utf8'),
 ) as Settings
 
-function extendMarkdown({ renderer: { rules } }: Markdown): void {
+function extendMarkdown({ core, renderer: { rules } }: Markdown): void {
+  core.ruler.push('columns', ({ tokens }) => labelProseTables(tokens))
   const { image, code_inline: code } = rules
   // A click opens a picture at a size at which its labels can be read, and another one closes it.
   rules.image = (tokens, at, ...rest) => {

@@ -32,3 +32,29 @@ export function slugify(heading: string): string {
     .replaceAll(/[^\p{L}\p{N}\s_-]/gu, '')
     .replaceAll(/\s/g, '-')
 }
+
+/** The members of a token of markdown-it that are used here. */
+export interface Token {
+  readonly type: string
+  /** Only a token of the type `inline`, which follows the opening of each cell, has any. */
+  readonly children: readonly { readonly content: string }[] | null
+  attrSet(name: string, value: string): void
+}
+
+/** A cell of this length has no room beside others on a phone. */
+const PROSE_LENGTH = 40
+
+/** Gives the cells of tables with prose the headings of their columns, so that theme.css can stack them on a phone. */
+export function labelProseTables(tokens: readonly Token[]): void {
+  let cells: { token: Token; text: string }[] = []
+  for (const [at, token] of tokens.entries()) {
+    if (token.type === 'th_open' || token.type === 'td_open')
+      cells.push({ token, text: tokens[at + 1]?.children?.map(({ content }) => content).join('') ?? '' })
+    if (token.type !== 'table_close') continue
+    const headings = cells.filter((cell) => cell.token.type === 'th_open')
+    if (cells.some(({ text }, place) => place % headings.length > 0 && text.length >= PROSE_LENGTH))
+      for (const [place, cell] of cells.entries())
+        cell.token.attrSet('data-column', headings[place % headings.length]?.text ?? '')
+    cells = []
+  }
+}

@@ -15,10 +15,15 @@ export type Pages = ReadonlyMap<string, string>
 
 const ALWAYS = /^(LICENSE|CHANGELOG\.md|SECURITY\.md|docs\/.*\.md|examples\/([^/]+\/)?README\.md)$/
 const PICTURE = /\.(png|svg)$/
+const CLONE = /(?<=\bclone\s(?:of\s)?)th(?:e|is)\srepository/gi
 const PLAYGROUND = 'playground/index.html'
 const LANGUAGES: Readonly<Record<string, string>> = { service: 'ini', mjs: 'js', cjs: 'js' }
 
-export function collectPages(tree: Tree): { readonly pages: Pages; readonly pictures: ReadonlySet<string> } {
+/** `repository` is its web address, which a reader of the site needs in order to clone it. */
+export function collectPages(
+  tree: Tree,
+  repository: string | null = null,
+): { readonly pages: Pages; readonly pictures: ReadonlySet<string> } {
   const pages = new Map<string, string>()
   const pictures = new Set<string>()
   // Iterating over a set also visits what is added meanwhile.
@@ -49,7 +54,7 @@ export function collectPages(tree: Tree): { readonly pages: Pages; readonly pict
       const attributes = target.startsWith(PLAYGROUND) ? '{target="_self"}' : ''
       return `(./${posix.relative(posix.dirname(place), target)})${attributes}`
     })
-    pages.set(place, page)
+    pages.set(place, repository === null ? page : page.replaceAll(CLONE, `[$&](${repository})`))
   }
   return { pages, pictures }
 }

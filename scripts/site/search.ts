@@ -13,11 +13,19 @@ export function isSearched(path: string): boolean {
 
 export const miniSearch = {
   options: {
-    /** "Next.js" is also found as "nextjs", and "pg-boss" as "pgboss". */
-    tokenize: (text: string): string[] =>
-      (text.match(/[\p{L}\p{N}]+(?:[.-][\p{L}\p{N}]+)*/gu) ?? []).flatMap((word) => {
+    /**
+     * "Next.js" is also found as "nextjs", and "pg-boss" as "pgboss". A name such as BACKEND_UNAVAILABLE is found by its
+     * parts too, but a query, which has no `field`, asks only for the whole name.
+     */
+    tokenize: (text: string, field?: string): string[] =>
+      (text.match(/[\p{L}\p{N}]+(?:[._-][\p{L}\p{N}]+)*/gu) ?? []).flatMap((word) => {
         const parts = word.split(/[.-]/)
-        return parts.length === 2 ? [...parts, parts.join('')] : parts
+        const inner = field === undefined ? [] : parts.filter((part) => part.includes('_'))
+        return [
+          ...parts,
+          ...(parts.length === 2 ? [parts.join('')] : []),
+          ...inner.flatMap((part) => part.split('_')),
+        ]
       }),
     /** A plural is also found by its singular. */
     processTerm: (term: string): string[] => {
@@ -28,9 +36,14 @@ export const miniSearch = {
   searchOptions: {
     /** In a short word, one other letter makes another name, such as NestJS. */
     fuzzy: (term: string): number => (term.length > 6 ? 0.2 : 0),
-    /** A page about the term comes before a section that mentions it, and the manual before generated pages. */
+    /**
+     * The section on an error code or a function comes first, and then a page about the term. The manual comes before
+     * generated pages.
+     */
     boostDocument: (id: string, term: string, section?: { title: string; titles: string[] }): number => {
       if (/\/api\/mandate|#file-/.test(id)) return 0.25
+      const name = /^(?:[A-Z_]{4,}|[a-z]+[A-Z]\w*)(?=(?:\(\))?$)/.exec(section?.title ?? '')?.[0]
+      if (name?.toLowerCase() === term) return 8
       if (section?.titles.length !== 0) return 1
       return section.title.toLowerCase().replaceAll(/[.-]/g, '').includes(term) ? 4 : 1.5
     },

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os'
 import { dirname, join, posix, resolve } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { listFiles } from '../../scripts/check-text.mjs'
+import { entries } from '../../scripts/entries.mjs'
 import { deadLinks } from '../../scripts/site/dead-links.ts'
+import { withGuides } from '../../scripts/site/guides.ts'
 import { llmsFiles } from '../../scripts/site/llms.ts'
 import { linksOf } from '../../scripts/site/markdown.ts'
 import { collectPages } from '../../scripts/site/pages.ts'
-import { isSearched } from '../../scripts/site/search.ts'
+import { isSearched, miniSearch } from '../../scripts/site/search.ts'
 import { manualOf, sidebarsOf } from '../../scripts/site/sidebar.ts'
 
 const HOST = 'https://example.org'
@@ -117,6 +119,25 @@ describe('the pages of the site', () => {
   })
 })
 
+describe('the search', () => {
+  const { options, searchOptions } = miniSearch
+
+  it('indexes an error code with its parts, but asks only for the whole', () => {
+    expect(options.tokenize('BACKEND_UNAVAILABLE', 'text')).toEqual([
+      'BACKEND_UNAVAILABLE',
+      'BACKEND',
+      'UNAVAILABLE',
+    ])
+    expect(options.tokenize('BACKEND_UNAVAILABLE')).toEqual(['BACKEND_UNAVAILABLE'])
+  })
+
+  it.each(['TIMEOUT', 'createMandate'])('puts the section on %s before a page about that word', (name) => {
+    const boostOf = (title: string, titles: string[]) =>
+      searchOptions.boostDocument('/docs/a', name.toLowerCase(), { title, titles })
+    expect(boostOf(name, ['Reference'])).toBeGreaterThan(boostOf(`About ${name}`, []))
+  })
+})
+
 describe("this repository's site", () => {
   const root = resolve(import.meta.dirname, '../..')
   const read = (path: string): string => readFileSync(join(root, path), 'utf8')
@@ -138,6 +159,25 @@ describe("this repository's site", () => {
 
   it.each(['raft', 'paxos', 'bully'])('links the page of %s to its stories', (engine) => {
     expect(pages.get(`docs/backends/${engine}.md`)).toContain('playground/index.html#story=')
+  })
+
+  it('tells a newcomer where to clone from', () => {
+    const published = collectPages({ files: listFiles(root), read }, `${HOST}/mandate`).pages
+    expect(published.get('docs/start/getting-started.md')).toContain(`repository](${HOST}/mandate)`)
+  })
+
+  it('leads from the reference of each entry point to the manual', () => {
+    const api = new Map(entries.map(({ specifier }) => [`api/${specifier}.md`, `# ${specifier}\n`]))
+    for (const [path, page] of withGuides(api, pages))
+      expect(linksOf(page).map((href) => pages.has(posix.join(posix.dirname(path), href)))).toEqual([true])
+  })
+
+  it('leads from a method, and from a docstring that cites a page, to the manual', () => {
+    const path = 'api/mandate/application.md'
+    const linked = (page: string) => withGuides(new Map([[path, page]]), pages).get(path)
+    expect(linked('### lock() {#lock}\n')).toContain('[Distributed locks](../../docs/guides/locks.md)')
+    expect(linked('See `docs/reference/errors.md`.')).toBe('See [Errors](../../docs/reference/errors.md).')
+    expect(() => linked('### unheardOf() {#unheardof}\n')).toThrow('unheardOf needs a guide')
   })
 
   it('fills in every figure of the landing page', () => {
