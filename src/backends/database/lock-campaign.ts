@@ -25,7 +25,7 @@ export class LockCampaign extends Campaign {
   #floor = 0n
   /** How long the last request took. */
   #requestMs = 0
-  #hasRaised = false
+  #hasRereadLine = false
 
   constructor(context: DatabaseContext, session: CampaignSession, claim: Claim) {
     const line = isStoredAsLock(claim.election) ? new LockLine(context, session, claim.election) : undefined
@@ -104,7 +104,7 @@ export class LockCampaign extends Campaign {
     if (this.claim.signal.aborted) return undefined
     const isRaised = this.isNewWin(row)
     this.holdWith(isRaised ? row.token : token)
-    this.#hasRaised = true
+    this.#hasRereadLine = true
     // The row is locked by a guarded transaction, or no longer shows our win.
     if (!isRaised) await this.check(() => Promise.resolve(row))
     return isRaised && !this.#mustWait ? { token: row.token, isAwaited: line.hasOthers } : undefined
@@ -112,7 +112,7 @@ export class LockCampaign extends Campaign {
 
   /** A process that has passed us the lock may want it back, but cannot have joined the line by the time of our win. */
   #expectsRival(line: LockLine): boolean {
-    return line.hasOthers || (line.hasJoined && !this.#hasRaised)
+    return line.hasOthers || (line.hasJoined && !this.#hasRereadLine)
   }
 
   // ---- releasing ------------------------------------------------------------------------------------------------

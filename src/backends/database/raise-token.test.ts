@@ -78,20 +78,18 @@ it('a process that has begun to wait during a long hold goes before the next loc
 })
 
 it('two processes whose holds outlast a turn do not ask for tokens that they cannot use', async () => {
-  const { clock, within, a, b } = await twoShops()
-  const bids: bigint[] = []
+  const { clock, server, within, a, b, holds } = await twoShops()
   const calls = [a, b].map(({ holdMany }) => holdMany(6, () => pause(clock, 50)))
+  // The first holder cannot know of its rival.
   await clock.advanceAsync(70)
+  const owned = new Set<bigint>()
   for (const { process } of [a, b])
-    process.answered = (_, answer) => {
-      const row = (answer as { rows?: { name: string; token: bigint; holder: string }[] })?.rows?.find(
-        ({ name }) => name === ROW,
-      )
-      if (row?.holder === process.id && !bids.includes(row.token)) bids.push(row.token)
+    process.answered = () => {
+      const { session, token } = server.read(ROW)
+      if (session !== null) owned.add(token)
     }
   await within(LEASE_MS, Promise.all(calls))
-  // The second hold is under way already, and its row may be read with a renewal.
-  expect(bids.length).toBeLessThanOrEqual(11)
+  expect([...owned.difference(new Set(holds.map(({ token }) => token)))]).toEqual([])
 })
 
 it.each<[string, RequestFault]>([

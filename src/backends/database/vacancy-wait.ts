@@ -7,9 +7,8 @@ import { otherExclusivity } from '../../contract/other-exclusivity.ts'
 import { isHeldAsLock } from '../../input/lock-election.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { backOffMs } from '../../waiting/back-off.ts'
-import type { CampaignSession } from './campaign.ts'
 import type { DatabaseContext } from './context.ts'
-import type { NamedRow } from './election-table.ts'
+import type { NamedRow, SessionIdentity } from './election-table.ts'
 import type { LockLine } from './lock-line.ts'
 import { blockedTakeover, RETRY_MS } from './locked-row.ts'
 import type { Notification } from './notifier.ts'
@@ -22,11 +21,17 @@ const RESERVED_POLLS = 3
 /** What a waiting candidate sends next. A bid names the token of the vacancy, from a read or a notification. */
 export type NextRequest = { readonly is: 'read' } | { readonly is: 'bid'; readonly token: bigint }
 
+/** The part of its session that a waiting candidate needs. */
+interface StandbySession extends SessionIdentity {
+  readonly leaseMs: number
+  suspectLeftovers(): void
+}
+
 export class VacancyWait {
   /** Until this time, a vacancy is left to other standbys. */
   yieldUntilMs = -Infinity
   readonly #context: DatabaseContext
-  readonly #session: CampaignSession
+  readonly #session: StandbySession
   readonly #claim: Claim
   /** Only a lock has a line. A waiter's place in it is also its standby row. */
   readonly #line: LockLine | undefined
@@ -34,7 +39,7 @@ export class VacancyWait {
   /** The vacancy that this candidate is trying to fill. `bids` includes the bid that is about to be sent. */
   #vacancy: { readonly token: bigint; readonly sinceMs: number; bids: number; isReported?: true } | undefined
 
-  constructor(context: DatabaseContext, session: CampaignSession, claim: Claim, line: LockLine | undefined) {
+  constructor(context: DatabaseContext, session: StandbySession, claim: Claim, line: LockLine | undefined) {
     this.#context = context
     this.#session = session
     this.#claim = claim
