@@ -120,9 +120,10 @@ export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs
       )
     case 'abandoned': {
       const work = failure.key === undefined ? 'work' : `the work of key '${failure.key}'`
+      const what = subject.kind === 'job' ? 'its run was abandoned' : 'its handover was forced'
       return problem(
         'has old work that still runs',
-        `has ${work} that still runs on ${replica}, although its handover was forced ${duration} ago`,
+        `has ${work} that still runs on ${replica}, although ${what} ${duration} ago`,
         `Restart ${replica} to end it. Until then it may run beside its successor, even in the same process, and only fenced writes are safe from it.`,
       )
     }

@@ -1,8 +1,8 @@
 /** Adds to a survey the elections that should have a leader: that of the name which was asked about, and the loops. */
 import type { ElectionReport } from '../contract/cluster-report.ts'
 import type { RunMark } from '../election/reports/run-mark.ts'
-import { jobElection } from '../jobs/format/names.ts'
-import { failuresNamed, stuckNamed, type ElectionFailure } from './election-failures.ts'
+import { jobElection, listElection } from '../jobs/format/names.ts'
+import { reportsNamed, stuckNamed, type ElectionFailure } from './election-failures.ts'
 import type { StoreContents } from './findings.ts'
 import type { StoredJobs } from './job-reports.ts'
 import type { ReadingContext } from './reading-context.ts'
@@ -63,12 +63,12 @@ async function readElection(context: ReadingContext, name: string): Promise<Read
       reports: surveyed.length > 0 ? surveyed : [bareReport(backend, name, 'vacant')],
       failures: [],
     }
-  const [reports, failures] = await Promise.all([
+  const [reports, { failures }] = await Promise.all([
     context.part(
       surveyed.length > 0 ? corrected(context, surveyed) : currentReports(context, name),
       surveyed,
     ),
-    context.part(failuresNamed(backend, name, deadLeaders), []),
+    context.part(reportsNamed(backend, name, deadLeaders), { failures: [], slowSlots: [] }),
   ])
   return { name, reports, failures }
 }
@@ -98,12 +98,14 @@ function corrected(
   return Promise.all(reports.map((report) => deadLeaders.corrected(report)))
 }
 
-/** The runs under the name that was asked about whose work does not stop. A complete survey already shows them. */
+/** The runs under the name that was asked about whose work is stuck or abandoned. A complete survey shows them anyway. */
 async function stuckRuns(context: ReadingContext, { jobs }: StoredJobs): Promise<readonly ElectionFailure[]> {
   const { backend, deadLeaders, scope, isComplete } = context
-  if (isComplete) return []
-  const reads = jobs
-    .filter(({ name, outcome, isCommand }) => name === scope.name && outcome === 'running' && !isCommand)
+  const [first, ...others] = jobs.filter(({ name, isCommand }) => name === scope.name && !isCommand)
+  if (isComplete || first === undefined) return []
+  const stuck = [first, ...others]
+    .filter(({ outcome }) => outcome === 'running')
     .map(({ name, job }) => stuckNamed(backend, jobElection(name, job), deadLeaders))
-  return (await Promise.all(reads)).flat()
+  const abandoned = reportsNamed(backend, listElection(first.name), deadLeaders).then(({ failures }) => failures)
+  return (await Promise.all([...stuck, abandoned])).flat()
 }

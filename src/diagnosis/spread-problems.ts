@@ -27,7 +27,7 @@ export function spreadProblem({ name, member, health, failingKeys, replicas }: S
     case 'failing-loader':
       return problem(
         'cannot load its keys',
-        'Until that replica has loaded them, it starts no new key and stops no removed one. Repair the function that loads them, and give its query a time limit. If a call hangs, restart the replica.',
+        'Until a replica has loaded them, it starts no new key and stops no removed one. Repair the function that loads them, and give its query a time limit. If a call hangs, restart the replica.',
       )
     case 'no-plan': {
       const noPlan = problem('has no plan', 'Start a replica, unless one is just taking over.')

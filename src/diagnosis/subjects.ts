@@ -25,7 +25,7 @@ export function subjectBehind(election: string, { jobs, members, locks }: KnownW
   const ofLock = applicationOfLock(election)
   if (ofLock !== undefined) return { kind: 'lock', name: election, application: ofLock }
   const run = jobs.find(
-    ({ name, job, outcome }) => outcome === 'running' && jobElection(name, job) === election,
+    ({ name, job }) => jobElection(name, job) === election,
   )
   if (run !== undefined) return { kind: 'job', name: run.job, application: run.name }
   const spread = spreadOfElection(election)

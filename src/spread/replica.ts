@@ -63,7 +63,7 @@ export class Replica implements ReplicaContext {
     this.#onJoined = onJoined
     this.#planning = electionOf(settings, 'plan')
     this.#keyRunner = new KeyRunner(this, work, () => this.#stateChanged())
-    this.#slotRunner = new SlotRunner(this, this.#keyRunner)
+    this.#slotRunner = new SlotRunner(this, this.#keyRunner, work.reports)
     const selfCheck = new SelfCheck(this, this.#keyRunner.failures)
     this.#membership = new Membership(this, this.#planning, selfCheck, {
       planSeen: this.#planSeen.promise,

@@ -4,11 +4,13 @@ import type { Mandate } from '../../src/app/index.ts'
 import { workMetrics } from '../../src/cli/commands/serve/observer-metrics.ts'
 import { createDashboard, readStatus } from '../../src/dashboard/index.ts'
 import { StoreReader } from '../../src/diagnosis/store-reader.ts'
+import type { Leadership } from '../../src/index.ts'
 import { prometheusText } from '../../src/observability/prometheus-text.ts'
 import { MINUTE_MS } from '../jobs/replicas.ts'
 import { testFleet } from './fleet.ts'
 
 const LEASE_MS = 10_000
+const never = () => new Promise<void>(() => undefined)
 
 function setUp(onDatabase = true) {
   const fleet = testFleet({ onDatabase, leaseMs: LEASE_MS })
@@ -93,6 +95,17 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     expect(await page()).toMatch(/badge bad">loader fails<.*no column.*badge quiet">running old keys</)
   })
 
+  test('names every replica on which it fails, also those that have never had keys', async () => {
+    const { fleet, read, shop } = withLoader(failing)
+    for (const id of ['c', 'b']) fleet.application(id).spread('tenants', failing, (_, { lost }) => lost)
+    await fleet.pass(MINUTE_MS)
+    const sentences = async () => (await read('shop')).problems.map(({ description }) => description)
+    expect(await sentences()).toEqual([expect.stringContaining('cannot load its keys on a, b and c: no column')])
+    await fleet.settle(shop.close(), 1000)
+    await fleet.pass(5000)
+    expect(await sentences()).toEqual([expect.stringContaining('cannot load its keys on b and c: no column')])
+  })
+
   test('is no problem if it fails twice in a row', async () => {
     const { fleet, loader, problems } = withLoader(working)
     await fleet.pass(5000)
@@ -150,8 +163,6 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
 })
 
 describe('a held lock', () => {
-  const never = () => new Promise<void>(() => undefined)
-
   test('is in status() with its waiters, and its row says when it was asked to stop', async () => {
     const { fleet, press, page, log } = setUp()
     const shop = fleet.application('a')
@@ -300,5 +311,114 @@ describe('work that ignores its signal', () => {
     expect(await problems()).toEqual(['loop: relay has old work that still runs'])
     await fleet.settle(shop.close(), 1000)
     expect(await problems()).toEqual([])
+  })
+})
+
+describe.each([false, true])('work that does not stop, with onDatabase: %s', (onDatabase) => {
+  function stuckKey() {
+    const world = setUp(onDatabase)
+    const [shop, finish] = [world.fleet.application('a'), Promise.withResolvers<void>()]
+    const tenants = shop.spread('tenants', ['acme', 'globex'], (key, { lost }) => (key === 'acme' ? finish.promise : lost))
+    return { ...world, shop, tenants, finish }
+  }
+
+  test('of a key that was removed is a problem until it ends', async () => {
+    const { fleet, problems, tenants, finish } = stuckKey()
+    await fleet.pass(10_000)
+    tenants.setKeys(['globex'])
+    await fleet.pass(LEASE_MS + 1000)
+    expect(await problems()).toEqual(['spread: acme of tenants does not stop'])
+    finish.resolve()
+    await fleet.pass(100)
+    expect(await problems()).toEqual([])
+  })
+
+  test('of a key is a problem while its only replica shuts down, and has no plan', async () => {
+    const { fleet, problems, shop, finish } = stuckKey()
+    await fleet.pass(10_000)
+    const closing = shop.close()
+    await fleet.pass(LEASE_MS + 1000)
+    expect(await problems()).toEqual(['spread: acme of tenants does not stop'])
+    finish.resolve()
+    await fleet.settle(closing, 200)
+  })
+})
+
+describe('the abandoned run of a job', () => {
+  const OLD_WORK = ['job: report has old work that still runs']
+
+  async function abandoned(by: 'cancel' | 'force' | 'timeout') {
+    const world = setUp()
+    const { fleet } = world
+    const [shop, finish] = [fleet.application('a'), Promise.withResolvers<void>()]
+    const held = Promise.withResolvers<{ election: string; token: bigint }>()
+    let runs = 0
+    const work = ({ electionName: election, token }: Leadership): unknown =>
+      runs++ === 0 && (held.resolve({ election, token }), finish.promise)
+    shop.every('report', MINUTE_MS, work, by === 'timeout' ? { timeoutMs: 5000 } : {})
+    await fleet.pass(MINUTE_MS + 1000)
+    if (by === 'cancel') await fleet.settle(shop.cancel('report'), 1000)
+    if (by === 'force') {
+      const request = { ...(await held.promise), to: null, force: true }
+      await fleet.settle(fleet.connect('cli').requestHandover!(request, {}), 1000)
+    }
+    await fleet.pass(3 * MINUTE_MS)
+    expect(runs).toBeGreaterThan(1)
+    return { ...world, shop, finish }
+  }
+
+  test.each(['cancel', 'force'] as const)('stays a problem after %s and later successes, until it ends', async (by) => {
+    const { fleet, problems, read, finish } = await abandoned(by)
+    expect(await problems()).toEqual(OLD_WORK)
+    expect(prometheusText(workMetrics(await read()))).toMatch(/_work_stuck\{election="shop.job.report".*"restart a"/)
+    finish.resolve()
+    await fleet.pass(100)
+    expect(await problems()).toEqual([])
+  })
+
+  test('does not delay close(), which ends its report', async () => {
+    const { fleet, problems, shop } = await abandoned('cancel')
+    await fleet.settle(shop.close(), 200)
+    expect(await problems()).toEqual([])
+  })
+
+  test('is left to the record after a timeout, because its promise may just never settle', async () => {
+    expect(await (await abandoned('timeout')).problems()).toEqual([])
+  })
+})
+
+describe('old work that still runs', () => {
+  const broken = () => Promise.reject(new Error('no table'))
+
+  test.each(['its own replica', 'another replica'])('does not hide a successor that fails on %s', async (where) => {
+    const { fleet, problems, read } = setUp()
+    let [runs, isHealthy] = [0, true]
+    const shop = fleet.application('a', { candidate: { health: () => isHealthy } })
+    const relay = shop.loop('relay', () => (runs++ === 0 ? never() : broken()))
+    await fleet.pass(5000)
+    if (where === 'another replica') fleet.application('b').loop('relay', broken)
+    const request = { election: relay.name, token: relay.leadership!.token, to: null, force: true }
+    await fleet.settle(fleet.connect('cli').requestHandover!(request, {}), 1000)
+    isHealthy = where === 'its own replica'
+    await fleet.pass(2 * MINUTE_MS)
+    expect(await problems()).toEqual(['loop: relay keeps failing', 'loop: relay has old work that still runs'])
+    expect((await read('shop')).elections[0]?.health.state).toBe('failing')
+  })
+
+  test('is named on each replica whose hold of one lock was forced', async () => {
+    const { fleet, press, read } = setUp()
+    for (const id of ['a', 'b']) {
+      fleet.application(id).lock('import', never).catch(() => undefined)
+      await fleet.pass(1000)
+      await press('Take away: import')
+      await fleet.pass(LEASE_MS)
+      await press('Force handover: import')
+      await fleet.pass(2 * LEASE_MS)
+    }
+    for (const name of ['shop', undefined])
+      expect((await read(name)).failures).toMatchObject([
+        { kind: 'abandoned', lock: 'import', replica: 'a' },
+        { kind: 'abandoned', lock: 'import', replica: 'b' },
+      ])
   })
 })

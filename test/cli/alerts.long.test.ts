@@ -157,7 +157,7 @@ it('stuck work fires with its replica and the remedy', async () => {
       exp_annotations: {
         summary: 'The work of election outbox does not stop on web-1',
         description:
-          'It keeps its successor out, or runs beside it after a forced handover. The remedy: restart web-1',
+          'It keeps its successor out, or runs beside it after a forced handover or a cancellation. The remedy: restart web-1',
       },
     },
   ])

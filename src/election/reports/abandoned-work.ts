@@ -15,12 +15,16 @@ export interface AbandonedOptions extends WorkNames {
 }
 
 /** Call it when the work is over. It sends nothing unless the handover was forced and the work still runs. */
-export function reportIfAbandoned(
+export function reportIfAbandoned(board: ReportBoard, runs: RunGroup, options?: AbandonedOptions): void {
+  if (runs.stop.kind === 'forced') reportAbandoned(board, runs, options)
+}
+
+/** The same for work that an operator has stopped in another way. */
+export function reportAbandoned(
   board: ReportBoard,
   runs: RunGroup,
   { ended, signal, ...names }: AbandonedOptions = {},
 ): void {
-  if (runs.stop.kind !== 'forced') return
   const over = new AbortController()
   const unlisten = onAbort(signal, () => over.abort())
   void (ended ?? runs.untilEnded()).then(() => {

@@ -5,7 +5,7 @@ import { createElection } from '../../index.ts'
 import { listen } from '../../observability/channels.ts'
 import { testCluster, type TestProcess } from '../../testing/test-cluster.ts'
 import { pause } from '../../waiting/pause.ts'
-import { readFailureReport } from './failure-report.ts'
+import { readPlace } from './report-places.ts'
 import type { Leadership } from '../leadership/leadership.ts'
 
 const MINUTE_MS = 60_000
@@ -28,7 +28,7 @@ function world(name = 'outbox') {
   const cluster = testCluster({ leaseMs: 15_000 })
   const { backend: reader } = cluster.process('reader')
   const read = async () =>
-    (await cluster.run(readFailureReport(reader, name, new AbortController().signal)))?.report
+    (await cluster.run(readPlace(reader, `${name}.failure-report`, new AbortController().signal)))?.failures[0]
   /** Each leadership takes the next of `steps`, and the last one repeats. */
   const replica = (id: string, steps: Step[], { isRefused = false } = {}) => {
     const process = cluster.process(id)

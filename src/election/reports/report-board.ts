@@ -1,13 +1,13 @@
-/** A session can have only one candidacy in a side election, so the reports of one replica take turns there. */
+/** A session can have only one candidacy in a side election, so the reports of one replica are published together. */
 import type { Metadata } from '../../contract/backend.ts'
 import { onAbort } from '../../waiting/abort.ts'
 import { outsideWork } from '../../waiting/inside-work.ts'
+import { joinReports } from './report-places.ts'
 import { publishReport, type Reporter } from './report-publisher.ts'
 
 /** It sends no request while it is empty. */
 export class ReportBoard {
   readonly #reporter: Reporter
-  /** The oldest one is published. */
   readonly #reports = new Set<() => Metadata>()
   #emptied: AbortController | undefined
   #publishing: Promise<void> | undefined
@@ -27,12 +27,12 @@ export class ReportBoard {
     })
     if (this.#reports.size > 1) return
     const { signal } = (this.#emptied = new AbortController())
-    const oldest = (): Metadata => (this.#reports.values().next().value ?? report)()
+    const joined = (): Metadata => joinReports([...this.#reports].map((each) => each()))
     const earlier = this.#publishing
     // The store's connections outlive the work that is reported, so they must not inherit its async context.
     this.#publishing = outsideWork(async () => {
       await earlier
-      await publishReport(this.#reporter, oldest, signal)
+      await publishReport(this.#reporter, joined, signal)
     })
   }
 

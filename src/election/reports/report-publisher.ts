@@ -1,11 +1,12 @@
 /** Keeps a report of `failure-report.ts` in the store, through outages and refusals. */
-import type { Metadata } from '../../contract/backend.ts'
+import type { Guarantee, Metadata } from '../../contract/backend.ts'
+import { failureElectionName, REPORT_PLACES } from '../../contract/failure-names.ts'
 import { isMandateError, messageOf } from '../../errors.ts'
 import { linkSignals } from '../../waiting/abort.ts'
 import { isTransient } from '../../waiting/back-off.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
-import { createElection } from '../election.ts'
-import { failureElectionName } from './failure-report.ts'
+import { createElection, type Election } from '../election.ts'
+import { needsOwnPlace } from './report-places.ts'
 import type { ElectionSettings } from '../options.ts'
 
 /** How soon a report shows a new error, and how soon a lost report is published again. */
@@ -23,20 +24,22 @@ export async function publishReport(
   reporter: Reporter,
   report: () => Metadata,
   over: AbortSignal,
+  place = 1,
 ): Promise<void> {
   while (!over.aborted) {
     let pauseMs = REVIEW_MS
     try {
-      await leadSideElection(reporter, report, over)
+      await leadSideElection(reporter, report, over, place)
     } catch (error) {
       if (isMandateError(error, 'CLOSED')) return
       // The replica's report of a failing health check may be in the way, and can end at any moment.
       if (!isTransient(error) && !isMandateError(error, 'DUPLICATE_ID')) pauseMs = AFTER_REFUSAL_MS
-      if (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED')) {
+      // Permissions that list their elections omit the further places, and the first one shows a problem anyway.
+      if (place === 1 && (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED'))) {
         const missing = `permissions on the election '${failureElectionName(reporter.name)}'`
-        const failing = 'failingSince' in report() ? 'work' : 'health check'
+        const trouble = 'unhealthySince' in report() ? 'health check keeps failing' : 'work keeps failing or is stuck'
         reporter.advise(
-          `without ${missing}, \`mandate status\` cannot show that the ${failing} keeps failing: ${messageOf(error)}`,
+          `without ${missing}, \`mandate status\` cannot show that the ${trouble}: ${messageOf(error)}`,
         )
       }
     }
@@ -49,12 +52,13 @@ async function leadSideElection(
   reporter: Reporter,
   report: () => Metadata,
   over: AbortSignal,
+  place: number,
 ): Promise<void> {
   const { name, backend, exclusivity, leaseMs, candidateId, releaseOnExit } = reporter
   const { guarantee, proclaim } = backend.capabilities
   let published = report()
   const election = createElection({
-    name: failureElectionName(name),
+    name: failureElectionName(name, place),
     backend,
     exclusivity: guarantee === 'advisory' ? undefined : exclusivity,
     leaseMs,
@@ -62,8 +66,13 @@ async function leadSideElection(
     candidate: { id: candidateId, metadata: published },
     logger: false,
   })
+  const campaigned = new AbortController()
+  const waiting = linkSignals([over, campaigned.signal])
+  const publishingBehind = untilHidden(election, reporter, report, waiting.signal).then(async () => {
+    if (place < REPORT_PLACES) await publishReport(reporter, report, waiting.signal, place + 1)
+  })
   try {
-    const leadership = await election.campaign({ signal: over })
+    const leadership = await election.campaign({ signal: over }).finally(() => campaigned.abort())
     const { signal, unlink } = linkSignals([over, leadership.signal])
     while (!signal.aborted) {
       const metadata = report()
@@ -75,6 +84,24 @@ async function leadSideElection(
     }
     unlink()
   } finally {
-    await election.close()
+    await Promise.all([election.close(), publishingBehind])
+    waiting.unlink()
+  }
+}
+
+/** Resolves when another replica leads the side election with a report that hides this one, or when `signal` aborts. */
+async function untilHidden(
+  election: Pick<Election<Guarantee>, 'current'>,
+  { backend, candidateId }: Reporter,
+  report: () => Metadata,
+  signal: AbortSignal,
+): Promise<void> {
+  for (;;) {
+    await pauseAtMost(backend.env.clock, REVIEW_MS, signal)
+    if (signal.aborted) return
+    // The campaign reports an outage.
+    const state = await election.current({ signal }).catch(() => undefined)
+    const rival = state?.type === 'led' && state.leader.id !== candidateId ? state.leader : undefined
+    if (rival !== undefined && needsOwnPlace(report(), rival.metadata)) return
   }
 }

@@ -5,7 +5,7 @@ import { createElection } from '../../index.ts'
 import { testCluster } from '../../testing/test-cluster.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import type { Election } from '../election.ts'
-import { readFailureReport } from '../reports/failure-report.ts'
+import { readPlace } from '../reports/report-places.ts'
 import type { Leadership } from '../leadership/leadership.ts'
 import type { ElectionOptions } from '../options.ts'
 
@@ -51,7 +51,7 @@ function world(steps: readonly Step[] = []) {
     untilRun: (count: number) => cluster.until(() => runs.length === count, 3_600_000),
     lastGapMs: () => runs.at(-1)!.fromMs - runs.at(-2)!.toMs!,
     report: async () =>
-      (await cluster.run(readFailureReport(reader, 'feed', new AbortController().signal)))?.report,
+      (await cluster.run(readPlace(reader, 'feed.failure-report', new AbortController().signal)))?.failures[0],
   }
 }
 

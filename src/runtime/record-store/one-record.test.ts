@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { readFailureReport } from '../../election/reports/failure-report.ts'
+import { readPlace } from '../../election/reports/report-places.ts'
 import { createElection } from '../../index.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { defineRecordStore } from './define-record-store.ts'
@@ -63,9 +63,9 @@ it('a store with a record for each name gets the report, also over that of an ea
   for (let round = 0; round < 2; round++) {
     const { clock, backend, close } = failingThrice((name) => name, records)
     await clock.advanceAsync(30_000)
-    const reading = readFailureReport(backend, 'billing', new AbortController().signal)
+    const reading = readPlace(backend, 'billing.failure-report', new AbortController().signal)
     await clock.advanceAsync(100)
-    expect((await reading)?.report).toMatchObject({ error: 'no table' })
+    expect((await reading)?.failures[0]).toMatchObject({ error: 'no table' })
     await close()
   }
 })
