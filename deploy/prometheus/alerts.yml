@@ -114,6 +114,13 @@ groups:
         annotations:
           summary: Keys of spread {{ $labels.spread }} have no leader
           description: Its replicas may be down or unhealthy, or may not know these keys. `mandate status {{ $labels.spread }}` says which.
+      - alert: MandateStoreHeldBack
+        expr: max by (namespace, job) (mandate_store_held_back_seconds) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The store holds back every lock and new leader for another {{ $value | humanizeDuration }}
+          description: It may have lost data, and waits out the longest lease. `mandate status` says whose lease that is.
       - alert: MandateObserverBlind
         expr: max by (namespace, job, name) (mandate_observer_up) == 0
         for: 2m

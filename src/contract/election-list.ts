@@ -36,4 +36,20 @@ export interface ElectionList {
   readonly tokenScope: string
   /** True if the list was truncated. */
   readonly hasMore: boolean
+  /**
+   * Present while the store makes every winner wait, because it may have lost writes.
+   * @internal
+   */
+  readonly wait?: DataLossWait
+}
+
+/** The wait for a leader that the store may have forgotten. @internal */
+export interface DataLossWait {
+  /** Its whole length. */
+  readonly leaseMs: number
+  readonly leftMs: number
+  /** In ms since 1970, by the store's clock. */
+  readonly endsAt: number
+  /** The candidate whose long lease has set its length, if one is known. */
+  readonly candidateId?: string | undefined
 }

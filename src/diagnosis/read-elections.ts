@@ -106,6 +106,8 @@ async function stuckRuns(context: ReadingContext, { jobs }: StoredJobs): Promise
   const stuck = [first, ...others]
     .filter(({ outcome }) => outcome === 'running')
     .map(({ name, job }) => stuckNamed(backend, jobElection(name, job), deadLeaders))
-  const abandoned = reportsNamed(backend, listElection(first.name), deadLeaders).then(({ failures }) => failures)
+  const abandoned = reportsNamed(backend, listElection(first.name), deadLeaders).then(
+    ({ failures }) => failures,
+  )
   return (await Promise.all([...stuck, abandoned])).flat()
 }

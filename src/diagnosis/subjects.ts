@@ -24,9 +24,7 @@ export function subjectBehind(election: string, { jobs, members, locks }: KnownW
   // Only a holder stores the name of its lock.
   const ofLock = applicationOfLock(election)
   if (ofLock !== undefined) return { kind: 'lock', name: election, application: ofLock }
-  const run = jobs.find(
-    ({ name, job }) => jobElection(name, job) === election,
-  )
+  const run = jobs.find(({ name, job }) => jobElection(name, job) === election)
   if (run !== undefined) return { kind: 'job', name: run.job, application: run.name }
   const spread = spreadOfElection(election)
   const member = memberStoredAs(members, spread === undefined ? 'loop' : 'spread', spread ?? election)

@@ -1,7 +1,7 @@
 /** The first step of a reading: the elections of a store, and the peers if it is a cluster. */
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import type { ClusterState, ElectionReport, ReportedElections } from '../contract/cluster-report.ts'
-import type { ElectionList } from '../contract/election-list.ts'
+import type { DataLossWait, ElectionList } from '../contract/election-list.ts'
 import { leaderJson } from '../contract/leader-json.ts'
 import { createElection } from '../election/election.ts'
 import { isMandateError } from '../errors.ts'
@@ -16,6 +16,8 @@ export interface Survey extends ReportedElections {
   readonly cluster: ClusterState | null
   readonly engine?: string
   readonly noQuorum?: string | undefined
+  /** Present while a database holds every winner back, and for longer than the backend's own lease in all. */
+  readonly longWait?: DataLossWait | undefined
   /** Why the store has given no answer. */
   readonly outage?: unknown
 }
@@ -39,8 +41,8 @@ export async function surveyOf(
   const limitMs = requestTimeoutOf(backend)
   const signal = AbortSignal.timeout(limitMs)
   try {
-    if (backend.listElections !== undefined)
-      return { ...empty, ...reported(await backend.listElections({ election: name, signal })) }
+    const list = await backend.listElections?.({ election: name, signal })
+    if (list !== undefined) return { ...empty, ...reported(list), longWait: longWaitIn(list, backend) }
     return name === undefined ? empty : { ...empty, ...(await singleElection(backend, name, signal)) }
   } catch (error) {
     if (
@@ -52,6 +54,11 @@ export async function surveyOf(
     const elections = name === undefined ? [] : [bareReport(backend, name, 'unknown')]
     return { ...empty, elections, outage: silence(error, limitMs, servers) }
   }
+}
+
+/** Every failover is followed by a wait of the backend's lease, which its writer may have rounded up. That is no problem. */
+function longWaitIn({ wait }: ElectionList, { timing }: Backend<Guarantee>): DataLossWait | undefined {
+  return wait !== undefined && wait.leaseMs > timing.leaseMs + 1 ? wait : undefined
 }
 
 /** Describes the innermost cause of an outage. */

@@ -8,7 +8,7 @@ import { retryAfterStall } from './session/retry-after-stall.ts'
 import type { StoreDriver } from './session/store-driver.ts'
 
 export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming): BackendDriver {
-  const { start, releaseSession, requestHandover, listElections, memo, close } = store
+  const { start, releaseSession, requestHandover, listElections, heldBack, memo, close } = store
   return {
     capabilities: store.capabilities,
     ...(start === undefined ? {} : { start: (o) => start.call(store, o) }),
@@ -19,6 +19,7 @@ export function managed(store: StoreDriver, env: BackendEnv, timing: LeaseTiming
       ? {}
       : { requestHandover: (request, o) => requestHandover.call(store, request, o) }),
     ...(listElections === undefined ? {} : { listElections: (o) => listElections.call(store, o) }),
+    ...(heldBack === undefined ? {} : { heldBack: (leaseMs) => heldBack.call(store, leaseMs) }),
     ...(memo === undefined ? {} : { memo }),
     ...(close === undefined ? {} : { close: () => close.call(store) }),
     open: (request, o) =>

@@ -100,7 +100,9 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     for (const id of ['c', 'b']) fleet.application(id).spread('tenants', failing, (_, { lost }) => lost)
     await fleet.pass(MINUTE_MS)
     const sentences = async () => (await read('shop')).problems.map(({ description }) => description)
-    expect(await sentences()).toEqual([expect.stringContaining('cannot load its keys on a, b and c: no column')])
+    expect(await sentences()).toEqual([
+      expect.stringContaining('cannot load its keys on a, b and c: no column'),
+    ])
     await fleet.settle(shop.close(), 1000)
     await fleet.pass(5000)
     expect(await sentences()).toEqual([expect.stringContaining('cannot load its keys on b and c: no column')])
@@ -318,7 +320,9 @@ describe.each([false, true])('work that does not stop, with onDatabase: %s', (on
   function stuckKey() {
     const world = setUp(onDatabase)
     const [shop, finish] = [world.fleet.application('a'), Promise.withResolvers<void>()]
-    const tenants = shop.spread('tenants', ['acme', 'globex'], (key, { lost }) => (key === 'acme' ? finish.promise : lost))
+    const tenants = shop.spread('tenants', ['acme', 'globex'], (key, { lost }) =>
+      key === 'acme' ? finish.promise : lost,
+    )
     return { ...world, shop, tenants, finish }
   }
 
@@ -367,14 +371,19 @@ describe('the abandoned run of a job', () => {
     return { ...world, shop, finish }
   }
 
-  test.each(['cancel', 'force'] as const)('stays a problem after %s and later successes, until it ends', async (by) => {
-    const { fleet, problems, read, finish } = await abandoned(by)
-    expect(await problems()).toEqual(OLD_WORK)
-    expect(prometheusText(workMetrics(await read()))).toMatch(/_work_stuck\{election="shop.job.report".*"restart a"/)
-    finish.resolve()
-    await fleet.pass(100)
-    expect(await problems()).toEqual([])
-  })
+  test.each(['cancel', 'force'] as const)(
+    'stays a problem after %s and later successes, until it ends',
+    async (by) => {
+      const { fleet, problems, read, finish } = await abandoned(by)
+      expect(await problems()).toEqual(OLD_WORK)
+      expect(prometheusText(workMetrics(await read()))).toMatch(
+        /_work_stuck\{election="shop.job.report".*"restart a"/,
+      )
+      finish.resolve()
+      await fleet.pass(100)
+      expect(await problems()).toEqual([])
+    },
+  )
 
   test('does not delay close(), which ends its report', async () => {
     const { fleet, problems, shop } = await abandoned('cancel')
@@ -390,25 +399,34 @@ describe('the abandoned run of a job', () => {
 describe('old work that still runs', () => {
   const broken = () => Promise.reject(new Error('no table'))
 
-  test.each(['its own replica', 'another replica'])('does not hide a successor that fails on %s', async (where) => {
-    const { fleet, problems, read } = setUp()
-    let [runs, isHealthy] = [0, true]
-    const shop = fleet.application('a', { candidate: { health: () => isHealthy } })
-    const relay = shop.loop('relay', () => (runs++ === 0 ? never() : broken()))
-    await fleet.pass(5000)
-    if (where === 'another replica') fleet.application('b').loop('relay', broken)
-    const request = { election: relay.name, token: relay.leadership!.token, to: null, force: true }
-    await fleet.settle(fleet.connect('cli').requestHandover!(request, {}), 1000)
-    isHealthy = where === 'its own replica'
-    await fleet.pass(2 * MINUTE_MS)
-    expect(await problems()).toEqual(['loop: relay keeps failing', 'loop: relay has old work that still runs'])
-    expect((await read('shop')).elections[0]?.health.state).toBe('failing')
-  })
+  test.each(['its own replica', 'another replica'])(
+    'does not hide a successor that fails on %s',
+    async (where) => {
+      const { fleet, problems, read } = setUp()
+      let [runs, isHealthy] = [0, true]
+      const shop = fleet.application('a', { candidate: { health: () => isHealthy } })
+      const relay = shop.loop('relay', () => (runs++ === 0 ? never() : broken()))
+      await fleet.pass(5000)
+      if (where === 'another replica') fleet.application('b').loop('relay', broken)
+      const request = { election: relay.name, token: relay.leadership!.token, to: null, force: true }
+      await fleet.settle(fleet.connect('cli').requestHandover!(request, {}), 1000)
+      isHealthy = where === 'its own replica'
+      await fleet.pass(2 * MINUTE_MS)
+      expect(await problems()).toEqual([
+        'loop: relay keeps failing',
+        'loop: relay has old work that still runs',
+      ])
+      expect((await read('shop')).elections[0]?.health.state).toBe('failing')
+    },
+  )
 
   test('is named on each replica whose hold of one lock was forced', async () => {
     const { fleet, press, read } = setUp()
     for (const id of ['a', 'b']) {
-      fleet.application(id).lock('import', never).catch(() => undefined)
+      fleet
+        .application(id)
+        .lock('import', never)
+        .catch(() => undefined)
       await fleet.pass(1000)
       await press('Take away: import')
       await fleet.pass(LEASE_MS)

@@ -109,6 +109,7 @@ function metricsOfTrouble(): string {
       { ...about, kind: 'stuck', token: '1', canForce: true },
     ],
     fullLists: [{ name: 'shop', omitted: 'report' }],
+    longWait: { leaseMs: 600_000, leftMs: 1000, endsAt: 1000 },
     spreads: [
       { name: 'tenants', planner: 'a', keys: 1, unledKeys: 0, failingKeys: 0, replicas: [replica], health },
     ],

@@ -3,6 +3,7 @@ import { scene } from '../../../test/support/database/scene.ts'
 import { createMandate } from '../../app/index.ts'
 import type { Metadata } from '../../contract/backend.ts'
 import { HELD_BACK_KEY } from '../../contract/lock-names.ts'
+import { readStatus } from '../../diagnosis/status.ts'
 import type { Candidate } from '../../election/candidate.ts'
 import { pause } from '../../waiting/pause.ts'
 
@@ -21,8 +22,37 @@ it('tells a single attempt that the lock is held back, if a long lease outlasts 
       4 * LEASE_MS,
       shop.tryLock('x', () => 1),
     ),
-  ).rejects.toThrow(/holds it back/)
+  ).rejects.toThrow(
+    /holds it back for another [\d.]+ (s|min), because .* the candidate 'job' has the longest lease/,
+  )
 })
+
+it.each([
+  [LEASE_MS, []],
+  [
+    60 * LEASE_MS,
+    [/^The store holds back every lock .* another [\d.]+ min, until \d{4}-.* 'job' has a lease of 10 min$/],
+  ],
+])(
+  'after a failover beside a lease of %i ms, the status has the problems %s until locks work',
+  async (leaseMs, problems) => {
+    const { clock, server, start, within, lead } = scene()
+    await lead(start('job', leaseMs))
+    const { backend } = start('a', LEASE_MS)
+    const shop = createMandate({ name: 'shop', backend, logger: false })
+    const read = async () =>
+      (await within(1000, readStatus({ backend }))).problems.map(({ description }) => description)
+    await within(2 * leaseMs, shop.acquireLock('own'))
+    server.promote(0)
+    await clock.advanceAsync(LEASE_MS / 2)
+    expect(await read()).toEqual(problems.map((pattern) => expect.stringMatching(pattern) as unknown))
+    await within(
+      2 * leaseMs,
+      shop.lock('x', () => 1, { waitMs: Infinity }),
+    )
+    expect(await read()).toEqual([])
+  },
+)
 
 describe.each([
   ['with the answer to its bid', 0, {}],

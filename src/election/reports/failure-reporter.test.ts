@@ -28,7 +28,8 @@ function world(name = 'outbox') {
   const cluster = testCluster({ leaseMs: 15_000 })
   const { backend: reader } = cluster.process('reader')
   const read = async () =>
-    (await cluster.run(readPlace(reader, `${name}.failure-report`, new AbortController().signal)))?.failures[0]
+    (await cluster.run(readPlace(reader, `${name}.failure-report`, new AbortController().signal)))
+      ?.failures[0]
   /** Each leadership takes the next of `steps`, and the last one repeats. */
   const replica = (id: string, steps: Step[], { isRefused = false } = {}) => {
     const process = cluster.process(id)

@@ -36,7 +36,13 @@ function rankOf(metadata: Metadata): number {
   return kind === undefined ? 2 : Number(kind === 'abandoned')
 }
 
-export function reportsOf({ id, metadata }: { readonly id: string; readonly metadata: Metadata }): PlacedReports {
+export function reportsOf({
+  id,
+  metadata,
+}: {
+  readonly id: string
+  readonly metadata: Metadata
+}): PlacedReports {
   const entries = Object.entries(metadata)
   const reports = PREFIXES.map((prefix) =>
     Object.fromEntries(

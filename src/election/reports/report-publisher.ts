@@ -37,7 +37,8 @@ export async function publishReport(
       // Permissions that list their elections omit the further places, and the first one shows a problem anyway.
       if (place === 1 && (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED'))) {
         const missing = `permissions on the election '${failureElectionName(reporter.name)}'`
-        const trouble = 'unhealthySince' in report() ? 'health check keeps failing' : 'work keeps failing or is stuck'
+        const trouble =
+          'unhealthySince' in report() ? 'health check keeps failing' : 'work keeps failing or is stuck'
         reporter.advise(
           `without ${missing}, \`mandate status\` cannot show that the ${trouble}: ${messageOf(error)}`,
         )

@@ -51,7 +51,8 @@ function world(steps: readonly Step[] = []) {
     untilRun: (count: number) => cluster.until(() => runs.length === count, 3_600_000),
     lastGapMs: () => runs.at(-1)!.fromMs - runs.at(-2)!.toMs!,
     report: async () =>
-      (await cluster.run(readPlace(reader, 'feed.failure-report', new AbortController().signal)))?.failures[0],
+      (await cluster.run(readPlace(reader, 'feed.failure-report', new AbortController().signal)))
+        ?.failures[0],
   }
 }
 

@@ -1,3 +1,4 @@
+import { DATA_LOSS_MARKER } from '../../../src/backends/database/row-names.ts'
 import type { IncidentStore } from '../../support/incidents/scene.ts'
 import { testIncidents } from '../../support/incidents/table.ts'
 import { PostgresServer } from '../postgres.ts'
@@ -10,8 +11,10 @@ async function start(): Promise<IncidentStore> {
     reader: { MANDATE_BACKEND: server.url.replace('mandate@', 'reader@') },
     canList: true,
     outage: { begin: () => server.process.kill('SIGKILL'), end: () => server.serve() },
+    // A plain restart loses nothing, and causes no wait.
+    loseData: () => server.run(`DELETE FROM mandate_election WHERE name = '${DATA_LOSS_MARKER}'`),
     close: () => server.close(),
   }
 }
 
-testIncidents('PostgreSQL', start, { hasSlowRows: true })
+testIncidents('PostgreSQL', start, { hasSlowRows: true, hasDatabaseRows: true })

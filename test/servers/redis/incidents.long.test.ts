@@ -1,3 +1,4 @@
+import type { IncidentStore } from '../../support/incidents/scene.ts'
 import { testIncidents } from '../../support/incidents/table.ts'
 import { RedisServer } from '../redis.ts'
 
@@ -5,7 +6,7 @@ import { RedisServer } from '../redis.ts'
 const ACL =
   'app on >secret ~{mandate}:* &{mandate}:* +@hash +eval +evalsha +publish +subscribe +time +info +select +ping'
 
-testIncidents('Redis', async () => {
+async function start(): Promise<IncidentStore> {
   const server = await RedisServer.start(['--user', ...ACL.split(' ')])
   const env = { MANDATE_BACKEND: `redis://app:secret@${server.address}` }
   return {
@@ -15,4 +16,6 @@ testIncidents('Redis', async () => {
     outage: { begin: () => server.process.kill('SIGKILL'), end: () => server.serve() },
     close: () => server.close(),
   }
-})
+}
+
+testIncidents('Redis', start, { hasDatabaseRows: true })

@@ -11,18 +11,29 @@ const { name, id, leaseMs, parts, broken = [] } = JSON.parse(process.argv[2])
 const backend = await backendFromUrl(process.env.MANDATE_BACKEND)
 const common = { name, backend, leaseMs, candidate: { id } }
 const running = []
+const repair = Promise.withResolvers()
 let isRepaired = false
+let isFirstCall = true
+
+/** The first call ignores its signal until the repair, and later ones do what `next` does. */
+function deafOnce(next) {
+  if (!isFirstCall) return next()
+  isFirstCall = false
+  console.log('began')
+  return repair.promise
+}
 
 function work(part) {
   if (!isRepaired && broken.includes(part)) throw new Error(`no paper for the ${part}`)
 }
 
-if (parts.includes('election')) {
+if (parts.includes('election') || parts.includes('deaf election')) {
   const election = createElection(common)
   running.push(election)
   // Six quick failures would also be a crash loop, which takes a minute to clear.
   const onError = (error, attempt) => pause(attempt < 3 ? 0 : 20_000, console.error(error.message))
-  void election.lead(({ lost }) => (work('election'), lost), { onError })
+  const lead = ({ lost }) => (work('election'), lost)
+  void election.lead(parts.includes('election') ? lead : (held) => deafOnce(() => lead(held)), { onError })
 }
 if (parts.includes('job')) {
   const jobs = createJobs({ ...common, timezone: 'UTC' })
@@ -31,6 +42,19 @@ if (parts.includes('job')) {
 }
 if (parts.includes('endless job'))
   createJobs({ ...common, timezone: 'UTC' }).cron(`${name}-report`, '0 3 29 2 *', () => new Promise(() => {}))
+if (parts.includes('deaf job') || parts.includes('long lease')) {
+  const jobs = createJobs({ ...common, timezone: 'UTC' })
+  running.push(jobs)
+  const options = parts.includes('long lease') ? { leaseMs: 6 * leaseMs } : {}
+  jobs.cron(`${name}-report`, '0 3 29 2 *', () => deafOnce(() => undefined), options)
+}
+if (parts.includes('deaf key')) {
+  const spread = createSpread({ ...common, settleMs: 0 })
+  running.push(spread)
+  spread.setKeys(['north', 'south'])
+  const removed = () => (spread.setKeys(['north']), repair.promise)
+  void spread.lead((key, { lost }) => (key === 'south' ? removed() : lost))
+}
 if (parts.includes('spread')) {
   const spread = createSpread({ ...common, settleMs: 0 })
   running.push(spread)
@@ -44,7 +68,8 @@ if (parts.includes('application')) {
   application.spread('tenants', ['north', 'south'], (_, { lost }) => lost, { settleMs: 0 })
 }
 
-process.stdin.on('data', () => (isRepaired = true)).on('end', () => process.exit())
+void repair.promise.then(() => (isRepaired = true))
+process.stdin.on('data', repair.resolve).on('end', () => process.exit())
 shutdownSignal().addEventListener('abort', () => {
   void Promise.all(running.map((each) => each.close())).then(() => process.exit())
 })

@@ -28,12 +28,16 @@ export interface IncidentStore {
   readonly hasPeers?: true
   /** Takes the store away, and brings it back with its data. */
   readonly outage: { begin(): Promise<unknown> | void; end(): Promise<unknown> | void }
+  /** Gives the replicas a sign of lost data. @default that outage */
+  loseData?(): Promise<unknown>
   /** The exit code of `status` during that outage. @default 69 */
   readonly outageCode?: number
   close(): Promise<void>
 }
 
-export type Part = 'election' | 'job' | 'endless job' | 'spread' | 'application'
+export type Part = 'election' | 'job' | 'endless job' | 'long lease' | 'spread' | 'application' | DeafPart
+/** Work whose first call ignores its signal until the replica is repaired. */
+type DeafPart = 'deaf election' | 'deaf job' | 'deaf key'
 
 /** A name in the store, a title, and a story. No name begins with another. */
 export type Row = readonly [string, string, (scene: Scene) => Promise<void>]
@@ -46,6 +50,8 @@ export interface Truth {
 }
 
 export const FINE: Truth = { problems: [], signs: [] }
+
+export const repair = (replica: Mandate): unknown => replica.process.stdin?.write('\n')
 
 export class Observer {
   readonly #process: Mandate
@@ -290,7 +296,10 @@ function problemsOn(page: string, name: string): string[] {
   // A long problem is folded.
   return [...page.matchAll(/<li [^>]*>(<p>.*?<\/p>|<details class="long">.*?<\/details>)/g)]
     .map(([, html = '']) => textOf(html))
-    .filter((text) => text.includes(`'${name}`) || /^(Cannot read|The cluster|The peers|No peer)/.test(text))
+    .filter(
+      (text) =>
+        text.includes(`'${name}`) || /^(Cannot read|The cluster|The store|The peers|No peer)/.test(text),
+    )
 }
 
 function descriptionsIn(json: string): string[] {
@@ -317,7 +326,10 @@ function textOf(html: string): string {
 function signsIn(metrics: string, name: string): string[] {
   const lines = metrics
     .split('\n')
-    .filter((line) => new RegExp(`="${name}(\\.(loop|keys)\\.\\w+)?"`).test(line) && line.endsWith(' 1'))
+    .filter(
+      (line) =>
+        new RegExp(`="${name}(\\.(loop|keys|job|spread)\\.[\\w.-]+)?"`).test(line) && line.endsWith(' 1'),
+    )
   const signs = lines.flatMap((line) => {
     const [, kind, state] =
       /^mandate_(job|spread|election)_(?:health|state)\{.*state="(\w+)"/.exec(line) ?? []
@@ -329,6 +341,7 @@ function signsIn(metrics: string, name: string): string[] {
     return replica === undefined ? [] : `work failing on ${replica}: ${error}`
   })
   if (!/^mandate_observer_up.* 1$/m.test(metrics)) return ['blind']
+  if (/^mandate_store_held_back_seconds/m.test(metrics)) signs.push('held back')
   // Failing work has short leaderships, and between two of them the election is vacant.
   const isFailing = signs.some((sign) => sign.startsWith('work failing'))
   return signs.filter((sign) => !isFailing || !['election vacant', 'crash loop'].includes(sign)).toSorted()

@@ -6,14 +6,13 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { Stage, until } from '../../cli/processes.ts'
 import type { Mandate } from '../../cli/processes.ts'
-import { eventually, FINE, Observer, ReadingApplication, Scene } from './scene.ts'
+import { eventually, FINE, Observer, ReadingApplication, repair, Scene } from './scene.ts'
 import type { IncidentStore, Row } from './scene.ts'
 import { silentRows } from './silent-rows.ts'
+import { FORCED_ROWS, STUCK_ROWS } from './stuck-rows.ts'
 
 // The rows mostly wait, but each has up to four processes, and other files run beside this one.
 vi.setConfig({ maxConcurrency: 3, testTimeout: 400_000 })
-
-const repair = (replica: Mandate): unknown => replica.process.stdin?.write('\n')
 
 function kill(replica: Mandate): Promise<unknown> {
   replica.kill('SIGKILL')
@@ -250,7 +249,11 @@ const SLOW_ROWS: typeof ROWS = [
 export function testIncidents(
   title: string,
   start: () => Promise<IncidentStore>,
-  { hasSlowRows = process.env['MANDATE_INCIDENTS'] === 'all', namesDeadLeaders = false } = {},
+  {
+    hasSlowRows = process.env['MANDATE_INCIDENTS'] === 'all',
+    namesDeadLeaders = false,
+    hasDatabaseRows = false,
+  } = {},
 ): void {
   describe(`incidents on ${title}`, () => {
     const stage = new Stage()
@@ -296,6 +299,8 @@ export function testIncidents(
     const rows = [
       ...(hasSlowRows ? SLOW_ROWS : []),
       ...silentRows({ hasSlowRows, namesDeadLeaders }),
+      ...(hasDatabaseRows ? FORCED_ROWS : []),
+      ...STUCK_ROWS,
       ...ROWS,
     ]
     for (const [name, what, story] of rows)
@@ -333,6 +338,24 @@ export function testIncidents(
         )
       expect(await scene.status('outage')).toMatchObject({ code: store.outageCode ?? 69 })
       await store.outage.end()
+      await scene.expect(FINE)
+    })
+
+    if (!hasDatabaseRows) return
+    // The wait holds back the whole store, so this row runs alone.
+    it("a job's long lease holds every lock back after a loss of data", async () => {
+      await Promise.all(scenes.splice(0).map((each) => each.close()))
+      const scene = sceneFor('yearly')
+      scene.replica('yearly-1', ['long lease'])
+      await scene.exports('job_name="yearly-report"')
+      await scene.expect(FINE)
+      await (store.loseData?.() ?? Promise.resolve(store.outage.begin()).then(() => store.outage.end()))
+      await scene.expect({
+        problems: [
+          /^The store holds back every lock .* until .* 'yearly-1-60000ms' has a lease of (60 s|1 min)/,
+        ],
+        signs: ['held back'],
+      })
       await scene.expect(FINE)
     })
   })

@@ -1,0 +1,69 @@
+/** The incidents in which work goes on although it was told to stop. */
+import { expect } from 'vitest'
+import { until, type Mandate } from '../../cli/processes.ts'
+import { FINE, repair, type Row } from './scene.ts'
+
+function untilBegun(replica: Mandate): Promise<unknown> {
+  return until(
+    () => replica.stdout !== '',
+    'the work',
+    () => replica.stderr,
+  )
+}
+
+export const STUCK_ROWS: readonly Row[] = [
+  [
+    'feeds',
+    'a key is removed, and its work does not stop',
+    async (scene) => {
+      const replica = scene.replica('feeds-1', ['deaf key'])
+      await scene.expect({
+        problems: [/^Spread 'feeds' has a slot that is held by the work of key 'south' on feeds-1/],
+        signs: ['work stuck'],
+      })
+      repair(replica)
+      await scene.expect(FINE)
+    },
+  ],
+  [
+    'payroll',
+    "a job's cancelled work goes on, although the next run succeeds",
+    async (scene) => {
+      const replica = scene.replica('payroll-1', ['deaf job'])
+      await scene.exports('job_name="payroll-report"')
+      const trigger = scene.mandate('job', 'trigger', 'payroll', 'payroll-report')
+      await untilBegun(replica)
+      scene.mandate('job', 'cancel', 'payroll', 'payroll-report')
+      await trigger.ended
+      await scene.job('trigger', 0)
+      await scene.expect({
+        problems: [/^Job 'payroll-report' of 'payroll' has work that still runs on payroll-1/],
+        signs: ['work stuck'],
+      })
+      repair(replica)
+      await scene.expect(FINE)
+    },
+  ],
+]
+
+/** These need a store that carries `mandate resign --force` from a replica's own login. */
+export const FORCED_ROWS: readonly Row[] = [
+  [
+    'relay',
+    'a successor keeps failing while old work still runs',
+    async (scene) => {
+      const old = scene.replica('relay-1', ['deaf election'], ['election'])
+      await untilBegun(old)
+      const successor = scene.replica('relay-2', ['election'], ['election'])
+      const forcing = scene.mandate('resign', 'relay', '--force')
+      expect(await forcing.ended, forcing.stderr).toBe(0)
+      await scene.expect({
+        problems: [/has had failing work on relay-\d .*: no paper/, /has work that still runs on relay-1/],
+        signs: [expect.stringMatching(/^work failing on relay-\d/) as string, 'work stuck'],
+      })
+      for (const replica of [old, successor]) replica.kill('SIGTERM')
+      scene.replica('relay-3', ['election'])
+      await scene.expect(FINE)
+    },
+  ],
+]
