@@ -27,7 +27,7 @@ function setUp(onDatabase = true) {
     const text = await (await fleet.settle(answering, 600)).text()
     return text.replaceAll(/&#(\d+);/g, (_, code: string) => String.fromCodePoint(Number(code)))
   }
-  const page = () => ask(new Request('http://localhost/'))
+  const page = (query = '') => ask(new Request(`http://localhost/?${query}`))
   return {
     fleet,
     read,
@@ -92,7 +92,7 @@ describe.each([false, true])('the loader of a spread, with onDatabase: %s', (onD
     await fleet.pass(5000)
     loader.load = failing
     await fleet.pass(MINUTE_MS)
-    expect(await page()).toMatch(/badge bad">loader fails<.*no column.*badge quiet">running old keys</)
+    expect(await page()).toMatch(/badge bad">loader fails<.*no column.*badge quiet">running</)
   })
 
   test('names every replica on which it fails, also those that have never had keys', async () => {
@@ -280,6 +280,30 @@ describe('work that ignores its signal', () => {
   test('of a loop is named in its row, and in the question that could start it a second time there', async () => {
     const { page } = await forcedOut(KINDS[0]!)
     expect(await page()).toMatch(/earlier work still runs on a.*data-question="[^"]*would run it twice/)
+  })
+
+  test('of a loop does not hide in its row that the successor keeps failing', async () => {
+    let calls = 0
+    const { page } = await forcedOut({
+      ...KINDS[0]!,
+      start: (shop, work) =>
+        shop.loop('relay', () => (calls++ === 0 ? work() : Promise.reject(new Error('no table')))),
+    })
+    expect(await page()).toMatch(/no table.*badge bad">failing<.*earlier work still runs on a/)
+  })
+
+  test("of a cancelled run is named in the job's row and on its page, although later runs succeed", async () => {
+    const { fleet, press, page } = setUp()
+    let calls = 0
+    fleet
+      .application('a')
+      .every('sync', MINUTE_MS, () => (calls++ === 0 ? new Promise(() => undefined) : undefined))
+    await fleet.pass(5000)
+    expect(await page()).toContain('it may go on beside the next run')
+    await press('Cancel run: sync')
+    await fleet.pass(3 * MINUTE_MS)
+    expect(await page()).toMatch(/earlier work still runs on a.*>succeeded</)
+    expect(await page('name=shop&job=sync')).toContain('Restart a to end it')
   })
 
   test('of a key stays a problem after a forced handover, and does not hold up close()', async () => {

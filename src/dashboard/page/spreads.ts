@@ -66,7 +66,8 @@ function stateOf(share: Share): State {
   if (replica.failingKeys > 0) return { tone: 'bad', text: `${replica.failingKeys} failing` }
   if (replica.steppedAside) return { tone: 'bad', text: 'stepped aside' }
   if (keys === 0) return { tone: 'quiet', text: 'standing by' }
-  return cannotLoad(spread) ? { tone: 'quiet', text: 'running old keys' } : { tone: 'good', text: 'running' }
+  // The keys that it runs may be out of date.
+  return { tone: cannotLoad(spread) ? 'quiet' : 'good', text: 'running' }
 }
 
 function shareBar(percent: number | null): Cell {
