@@ -4,11 +4,16 @@ import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { root } from '../../scripts/check/steps.mjs'
 import { entries } from '../../scripts/entries.mjs'
+import { apiFacts } from './api-facts.ts'
 import { apiReport } from './api-report.ts'
+import { lostNames } from './names.ts'
 
 it('the public types are those that were reviewed (see "Stability" in CONTRIBUTING.md)', async () => {
   const paths = entries.map(({ specifier, module }) => [specifier, join(root, `lib/${module}.d.ts`)] as const)
-  await expect(apiReport(Object.fromEntries(paths))).toMatchFileSnapshot('api.txt')
+  const report = apiReport(Object.fromEntries(paths))
+  await expect(report).toMatchFileSnapshot('api.txt')
+  // A later release has to be able to read this report.
+  expect(apiFacts(report)).toContain("LockKind is 'configmaps'")
 })
 
 describe('the report', () => {
@@ -44,6 +49,9 @@ export interface Driver {
     return apiReport({ shop: join(folder.path, 'index.d.ts') })
   }
 
+  const lostBy = (from: string, to: string) =>
+    lostNames(apiFacts(reportAfter('', '')), apiFacts(reportAfter(from, to)))
+
   it.each([
     ['an inherited option that becomes required', 'waitMs?', 'waitMs'],
     ['another default', '@default 100', '@default 200'],
@@ -51,8 +59,24 @@ export interface Driver {
     ['an export that has gone', 'connect, define', 'define'],
     ['a function that is only exported as a type', '{ connect,', '{ type connect,'],
     ['a stable function that becomes experimental', 'Opens a connection.', '@experimental'],
-  ])('shows %s', (_change, from, to) => {
+    ['a further required parameter', 'options: Options', 'options: Options, name: string'],
+    ['another type of an option', 'waitMs?: number', 'waitMs?: string'],
+    ['an interface that no longer inherits', ' extends Common', ''],
+  ])('shows %s, which no later release may have', (_change, from, to) => {
     expect(reportAfter(from, to)).not.toBe(reportAfter('', ''))
+    expect(lostBy(from, to)).not.toEqual([])
+  })
+
+  it.each([
+    ['a further option', 'waitMs?: number;', 'waitMs?: number;\n    readonly retries?: number;'],
+    ['a further value', " | 'lost'", " | 'tied' | 'lost'"],
+    ['a further optional parameter', 'options: Options', 'options: Options, name?: string'],
+    ['an option that takes more', 'waitMs?: number', 'waitMs?: number | string'],
+    ['a further export', '{ connect,', '{ helper, connect,'],
+    ['other words for the same default', '@default 100', '@default 100, which suits most'],
+  ])('shows %s, which a later release may have', (_change, from, to) => {
+    expect(reportAfter(from, to)).not.toBe(reportAfter('', ''))
+    expect(lostBy(from, to)).toEqual([])
   })
 
   it.each([

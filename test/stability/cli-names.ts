@@ -7,7 +7,8 @@ import { settings } from '../../src/cli/config/settings.ts'
 import { leadershipVariables, variableOf } from '../../src/cli/config/variables.ts'
 import { commandFields, routeFields } from '../../src/cli/json/fields.ts'
 import type { Fields } from '../../src/cli/json/written.ts'
-import { exitCode } from '../../src/cli/terminal/exit-codes.ts'
+import { exitCode, exitCodeOf } from '../../src/cli/terminal/exit-codes.ts'
+import { MandateError, mandateErrorCodes } from '../../src/errors.ts'
 import { secretVariables } from '../../src/input/secrets.ts'
 
 const EXPERIMENTAL: readonly Setting[] = [settings.compat, ...Object.values(oldFlags)]
@@ -34,6 +35,8 @@ export function cliNames(): string[] {
       .filter(isStable)
       .map(({ path }) => `configuration ${path}`),
     ...Object.values(exitCode).map((code) => `exit ${code}`),
+    ...Object.entries(exitCode).map(([meaning, code]) => `exit-for ${meaning} ${code}`),
+    ...mandateErrorCodes.map((code) => `exit-for ${code} ${exitCodeOf(new MandateError(code, '', {}))}`),
     ...Object.entries({ ...commandFields, ...routeFields }).flatMap(([name, fields]) =>
       pathsIn(fields).map((path) => `json ${name} ${path}`),
     ),

@@ -1,8 +1,20 @@
 /** Compares the lines of `names.txt` with the manual. Flags need no page, because `--help` lists them from the same table. */
-import { posix } from 'node:path'
+import { readFileSync } from 'node:fs'
+import { join, posix } from 'node:path'
+import { listFiles } from '../../scripts/check-text.mjs'
+import { root } from '../../scripts/check/steps.mjs'
 
 /** The text of each page, by its path in docs/. */
 export type Pages = Readonly<Record<string, string>>
+
+export function readPages(): Pages {
+  const paths: string[] = listFiles(join(root, 'docs'))
+  return Object.fromEntries(
+    paths
+      .filter((path) => path.endsWith('.md') && !path.endsWith('earlier-releases.md'))
+      .map((path) => [path, readFileSync(join(root, 'docs', path), 'utf8')]),
+  )
+}
 
 const ENVELOPE = ['schemaVersion', 'command', 'version']
 /** The manual may also use these, which are experimental or belong to every command. */
@@ -24,6 +36,17 @@ export function disagreements(lines: readonly string[], pages: Pages): string[] 
       wordsIn(sectionOf(cli, 'commands')),
     ),
     ...differences('exit code', listed('exit'), exitCodes),
+    ...differences(
+      'exit code of',
+      listed('exit-for').filter(isOfError),
+      exitCodesIn(pages['reference/errors.md']),
+    ),
+    ...undocumented('HTTP path', listed('route'), everywhere.match(/(?<=[` ])\/[\w/]+/g) ?? []),
+    ...undocumented(
+      'channel or its field',
+      listed('channel').flatMap((line) => line.split(' .')),
+      codeIn(sectionOf(metrics, 'diagnostics-channels')),
+    ),
     ...differences('metric', [...listed('metric'), ...listed('label')], metricsIn(metrics)),
     ...undocumented('OpenTelemetry name', telemetry, codeIn(everywhere)),
     ...unknown('variable', listed('variable'), everywhere.match(/\bMANDATE_[A-Z_]*[A-Z]\b/g) ?? []),
@@ -63,6 +86,12 @@ function sectionOf(page: string, anchor: string): string {
   const next = headings.find((each) => each.index > own.index && each[1]!.length <= own[1]!.length)
   return page.slice(own.index, next?.index)
 }
+
+const isOfError = (line: string): boolean => /^[A-Z]/.test(line)
+
+/** Each as in `DISK_FULL 69`. */
+const exitCodesIn = (page = ''): string[] =>
+  [...page.matchAll(/^### ([A-Z_]+)$[^]*?^Exit code (\d+)/gm)].map(([, error, code]) => `${error} ${code}`)
 
 /** `mandate_token{election}` stands for a metric and its label. */
 function metricsIn(page: string): string[] {

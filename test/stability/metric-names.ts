@@ -15,6 +15,7 @@ import type { Tracer } from '../../src/observability/spans.ts'
 import { freePorts } from '../../src/system/free-ports.ts'
 import { Stage } from '../cli/processes.ts'
 import { overviewOf } from '../support/findings.ts'
+import { untilAborted } from './until-aborted.ts'
 
 const SLOWLY = { timeout: 90_000, interval: 200 }
 
@@ -89,8 +90,6 @@ async function startApplication() {
   await createElection({ name: 'billing', backend }).tryLead(() => undefined)
   const shop = createMandate({ name: 'shop', backend, leaseMs: 1000, drainMs: 0 })
   onTestFinished(() => shop.close())
-  const untilAborted = ({ signal }: { readonly signal: AbortSignal }) =>
-    new Promise((resolve) => signal.addEventListener('abort', resolve))
   shop.loop('relay', untilAborted)
   shop.spread('tenants', ['acme'], (_key, leadership) => untilAborted(leadership), { settleMs: 100 })
   shop.every('report', '1h', () => undefined)

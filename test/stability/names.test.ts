@@ -1,20 +1,14 @@
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { listFiles } from '../../scripts/check-text.mjs'
 import { root } from '../../scripts/check/steps.mjs'
-import { disagreements, type Pages } from './manual-names.ts'
+import { disagreements, readPages } from './manual-names.ts'
 import { lostNames, namesIn } from './names.ts'
 
 const lines = namesIn(root)
-const paths: string[] = listFiles(join(root, 'docs'))
-const pages: Pages = Object.fromEntries(
-  paths
-    .filter((path) => path.endsWith('.md') && !path.endsWith('earlier-releases.md'))
-    .map((path) => [path, readFileSync(join(root, 'docs', path), 'utf8')]),
-)
+const pages = readPages()
 
-it('names.txt agrees with the manual', () => {
+it('names.txt agrees with the manual', ({ skip }) => {
+  const isUpdating = expect.getState().snapshotState.snapshotUpdateState === 'all'
+  skip(isUpdating, 'names.long.test.ts is about to rewrite the file, and compares the new lines')
   expect(disagreements(lines, pages)).toEqual([])
 })
 
@@ -22,6 +16,7 @@ it.each([
   'flag status --check',
   'variable MANDATE_BACKEND',
   'exit 75',
+  'exit-for DISK_FULL 69',
   'json status .jobs.isCommand',
   'metric mandate_token',
   'label mandate_job_health job_name',
@@ -34,6 +29,8 @@ it.each([
 it.each([
   'command queue',
   'exit 80',
+  'route /v1/queue',
+  'channel mandate:lock .region',
   'json leader .isCommand',
   'metric mandate_queue_length',
   'label mandate_token region',

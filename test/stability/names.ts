@@ -1,4 +1,4 @@
-/** `names.txt` lists what scripts and alerts may rely on, one name on a line. */
+/** `names.txt` lists what scripts, alerts and other releases may rely on, one fact on a line. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 

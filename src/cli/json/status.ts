@@ -30,7 +30,7 @@ export function statusJson(findings: StatusFindings) {
 
 const unlessEmpty = <Entry>(list: readonly Entry[]) => (list.length > 0 ? list : undefined)
 
-function loopJson(election: JudgedElection): object[] {
+function loopJson(election: JudgedElection) {
   const { name, loop, leader, health } = election
   if (loop === undefined) return []
   const replica = election.state === 'led' ? leader?.id : undefined
@@ -40,6 +40,6 @@ function loopJson(election: JudgedElection): object[] {
   ]
 }
 
-function spreadJson({ member, ...report }: SpreadReport): object {
+function spreadJson({ member, ...report }: SpreadReport) {
   return { ...report, application: member?.application, spread: member?.name }
 }
