@@ -40,11 +40,18 @@ jobs:
           node-version: '26'
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
+      - name: package.json has the name to publish under (see "The first publication" in CONTRIBUTING.md)
+        run: test -n "$(node -p 'require("./package.json").config?.publishedName ?? ""')"
       - run: .ci/run matrix
       - name: npm compares the package's repository with the publisher's
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
-      - name: Publish, unless this version was published by hand
-        run: npm view "mandate@${GITHUB_REF_NAME#v}" version | grep . || npm publish --access public --tag "$NPM_TAG"
+      - run: npm run pack:npm
+      # A version from any other commit, such as a stranger's, makes `npm publish` fail.
+      - name: Publish, unless this commit was published by hand
+        run: |
+          name=$(node -p 'require("./package.json").config.publishedName')
+          published=$(npm view "$name@${GITHUB_REF_NAME#v}" gitHead || true)
+          test "$published" = "$(git rev-parse HEAD)" || npm publish ./.cache/npm.tgz --access public --tag "$NPM_TAG"
         env:
-          # npm refuses a prerelease without a tag, and `npm install mandate` must not get a candidate.
+          # npm refuses a prerelease without a tag, and an install without a tag must not get a candidate.
           NPM_TAG: ${{ contains(github.ref_name, '-') && 'next' || 'latest' }}

@@ -95,6 +95,12 @@ describe('the pages', () => {
     expect(broken.map(([citation]) => citation)).toEqual([])
   })
 
+  it("print no command that would download npm's unrelated package `mandate`", () => {
+    const downloads =
+      /\b(?:npx|bunx|dlx|(?:npm|pnpm|yarn|bun) (?:i|install|add))(?: (?:-y|--yes|-g|--global))* mandate(?!@npm:)\b/
+    expect(pagesOf(root).filter((page) => downloads.test(read(page)))).toEqual([])
+  })
+
   it('name only files that exist', () => {
     expect(missingFiles(root)).toEqual([])
   })
