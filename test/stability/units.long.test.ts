@@ -11,7 +11,8 @@ import { Stage, until } from '../cli/processes.ts'
 import { untilAborted } from './until-aborted.ts'
 
 const IS_TIME = /\.(at|since|\w+At|tick|\w+Tick)$/
-const IS_DURATION = /\.\w+Ms$/
+/** A peer's `lastHeardMs` and `lastWriteMs` are too short to tell their unit. */
+const IS_DURATION = /\.(?!last)\w+Ms$/
 /** Every duration below is longer than the first and shorter than the second, so it would fit in no other unit. */
 const [SHORTEST_MS, LONGEST_MS] = [500, 900_000]
 const DAY_MS = 86_400_000
@@ -35,14 +36,13 @@ async function startApplication(folder: string): Promise<void> {
   shop.loop('relay', untilAborted)
   shop.cron('export', '0 0 * * *', untilAborted, { timeoutMs: LONGEST_MS })
   shop.cron('report', '0 0 * * *', () => sleep(SHORTEST_MS + 100))
-  void shop.lock('import', untilAborted).catch(() => undefined)
   await shop.trigger('export')
   await shop.trigger('report', { wait: true })
   await shop.pause('report')
 }
 
-/** What each command or route has written, by its name. */
-async function results(): Promise<Map<string, unknown>> {
+/** The name of each command or route, with what it has written. */
+async function results(): Promise<[string, unknown][]> {
   const stage = new Stage()
   onTestFinished(() => stage.close())
   const folder = join(stage.folder, 'elections')
@@ -52,7 +52,7 @@ async function results(): Promise<Map<string, unknown>> {
     MANDATE_HTTP_OPERATOR_TOKEN_FILE: join(stage.folder, 'token'),
   }
   writeFileSync(join(stage.folder, 'token'), TOKEN, { mode: 0o600 })
-  const written = new Map<string, unknown>()
+  const written: [string, unknown][] = []
   async function run(line: string): Promise<void> {
     const [command = '', ...rest] = line.split(' ')
     const process = stage.start([command, ...rest, '--json'])
@@ -61,35 +61,36 @@ async function results(): Promise<Map<string, unknown>> {
       line,
       () => process.stderr,
     )
-    written.set(command, JSON.parse(process.stdout.split('\n')[0]!))
+    written.push([command, JSON.parse(process.stdout.split('\n')[0]!)])
   }
 
   const cluster = `--backend raft://a@127.0.0.1:${(await freePorts(1))[0]}`
   const voter = `${cluster} --self a --data a --lease 10s`
   await Promise.all([startApplication(folder), run(`serve billing ${voter} --http 127.0.0.1:0`)])
-  const { url } = written.get('serve') as { url: string }
+  const { url } = written[0]![1] as { url: string }
   const headers = { authorization: `Bearer ${TOKEN}`, 'x-requested-with': 'test' }
   const ask = (path: string, method = 'GET') => fetch(new URL(path, url), { method, headers })
   await expect.poll(async () => (await ask('/leader')).ok).toBe(true)
-  written.set('/leader', await (await ask('/leader')).json())
+  written.push(['/leader', await (await ask('/leader')).json()])
   const ofCluster = [
     'leader billing',
     'observe billing',
     'members',
+    'status billing',
     'transfer vacant --to b',
     'resign vacant',
   ]
   for (const line of ['status shop', 'job show shop report', 'doctor']) await run(line)
   for (const line of ofCluster) await run(`${line} ${cluster}`)
   const resigned = await ask('/v1/resign?election=billing', 'POST')
-  written.set('/v1/resign', await resigned.json())
+  written.push(['/v1/resign', await resigned.json()])
   await run('drain')
   await run('undrain')
   return written
 }
 
 it('times are in ms since 1970, and durations in ms', async () => {
-  const numbers = [...(await results())].flatMap(([name, result]) => numbersIn(result, `${name} `))
+  const numbers = (await results()).flatMap(([name, result]) => numbersIn(result, `${name} `))
   const isWrong = ([path, value]: readonly [string, number]): boolean =>
     IS_TIME.test(path)
       ? Math.abs(value - Date.now()) > 2 * DAY_MS
@@ -100,7 +101,7 @@ it('times are in ms since 1970, and durations in ms', async () => {
   const expected = [
     ...stamped.map(([name]) => `${name} .at`),
     'status .jobs.timeoutAt',
-    'status .locks.heldMs',
+    'status .elections.heldMs',
     'job .job.history.durationMs',
     '/leader .candidate.validForMs',
   ]
