@@ -67,7 +67,12 @@ export function publishedTables(store: string, rows: readonly Row[]): string[] {
     ),
   })
   return [
-    table(rows.map((row) => ({ ...cells(row, 'free locks', FREE), requests: row.requests?.toFixed(1) }))),
+    table(
+      rows.map((row) => ({
+        ...cells(row, 'free locks', FREE),
+        'requests for each': row.requests?.toFixed(1),
+      })),
+    ),
     table(rows.map((row) => cells(row, 'a hot lock', HOT))),
     table(rows.map((row) => cells(row, 'lists', LISTS))),
   ]
