@@ -80,15 +80,21 @@ export class FrozenTransactions {
   }
 }
 
-/** $1: the locked rows as JSON, $2: the caller's session, whose lease counts if the leader's is gone. */
-function statementFor(prefix: string): string {
+/**
+ * The rows are looked up one by one, as in `statements.ts`.
+ *
+ * $1: the locked rows as JSON, $2: the caller's session, whose lease counts if the leader's is gone.
+ */
+export function statementFor(prefix: string): string {
   const { election, session } = tablesOf(prefix)
   const stale = `(SELECT stale.*, e.name, e.metadata
   FROM json_to_recordset($1::text::json) AS given (name text, token bigint, over_ms float8)
-    JOIN ${election} e USING (name, token) LEFT JOIN ${session} s ON s.id = e.session,
+    CROSS JOIN LATERAL (
+      SELECT tableoid, * FROM ${election} WHERE name = given.name AND token = given.token LIMIT 1
+    ) e LEFT JOIN ${session} s ON s.id = e.session,
     LATERAL ${staleTransactions(`e.tableoid || ' ' || e.name`, 'e.token')} stale
   WHERE given.over_ms * interval '1 ms' >= coalesce(s.lease, (SELECT lease FROM ${session} WHERE id = $2))
-    AND (s.id IS NULL OR EXISTS (SELECT FROM ${election} r WHERE r.name = chr(2) || e.name AND r.token = e.token)))`
+    AND (s.id IS NULL OR (SELECT token FROM ${election} r WHERE r.name = chr(2) || e.name) = e.token))`
   const columns = 'pid, name, metadata'
   return `SELECT * FROM (SELECT ${columns}, ${terminate(stale, columns)}) ended (${columns}, has_ended)`
 }
