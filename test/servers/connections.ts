@@ -27,7 +27,7 @@ interface Target {
 type Connect = (target: Target) => Write | Promise<Write>
 type Write = (signal: AbortSignal) => Promise<unknown>
 
-interface Store {
+export interface Store {
   /** Starts the store with this certificate, and resolves with its address. */
   readonly start: (files: TlsFiles, atEnd: Target['atEnd']) => Promise<string>
   readonly clients: Readonly<Record<string, Connect>>

@@ -4,6 +4,8 @@
  */
 import { EventEmitter } from 'node:events'
 import { fieldsOf } from '../../clients/foreign-data.ts'
+import { codeOf } from '../database/sql-failure.ts'
+import { POSTGRES } from './error-codes.ts'
 import { textOf, withValues } from './lock-timeout.ts'
 import { pathInOptions, type Login } from './survey.ts'
 
@@ -60,7 +62,10 @@ export function requestedPathOf(sql: PostgresJs): string | undefined {
   return typeof path === 'string' ? path : pathInOptions(options)
 }
 
-/** One connection, which behaves like a client of `pg`: it emits notifications, and does not reconnect. */
+/**
+ * One connection, which behaves like a client of `pg`: it emits notifications, and does not reconnect. It also emits
+ * `read-only` if its server refuses to write.
+ */
 export class PostgresJsClient extends EventEmitter {
   /** Postgres.js sends each statement at once, like a client of `pg` with this option. */
   readonly pipeline = true
@@ -69,12 +74,14 @@ export class PostgresJsClient extends EventEmitter {
   readonly #requestedPath: string | undefined
   #ending: Promise<void> | undefined
 
-  constructor(create: PostgresJsFactory, original: PostgresJs) {
+  /** `address` replaces the hosts and ports of the original. */
+  constructor(create: PostgresJsFactory, original: PostgresJs, address: object) {
     super()
     const options = fieldsOf(Reflect.get(original, 'options'))
     this.#requestedPath = requestedPathOf(original)
     this.#sql = create({
       ...options,
+      ...address,
       max: 1,
       min: 0,
       idle_timeout: null,
@@ -113,7 +120,10 @@ export class PostgresJsClient extends EventEmitter {
       typeof statement !== 'string' && mayPrepare
         ? this.#sql.unsafe(text, values.map(textOf) as never[], { prepare: true })
         : this.#sql.unsafe(withValues(text, values))
-    const results = await answer
+    const results = await Promise.resolve(answer).catch((error: unknown) => {
+      if (POSTGRES.codes.readOnly.test(codeOf(error))) this.emit('read-only')
+      throw error
+    })
     // A text with several statements has several results.
     const last = results.at(-1)
     return { rows: Array.isArray(last) ? last : [...results] }

@@ -1,28 +1,60 @@
-import type * as Pg from 'pg'
-import { expect, vi } from 'vitest'
+import pg from 'pg'
+import postgresJs from 'postgres'
+import { beforeAll, describe, expect, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
-import { asBackend, testConnections } from '../connections.ts'
+import { asBackend, testConnections, type Store } from '../connections.ts'
 import { oldest } from '../oldest-client.ts'
 import { PostgresServer } from '../postgres.ts'
+import { FaultProxy } from '../proxy.ts'
+import { nativeStandIn } from './native-client.ts'
 
 const urlOf = (address: string): string => `postgres://mandate@${address}/postgres`
 
+const byUrl = asBackend(({ address, caFile }) =>
+  postgres({ database: `${urlOf(address)}?sslmode=verify-full&sslrootcert=${caFile}` }),
+)
+
+/** The first attempt waits for the silent host in vain, and all later ones have to avoid it. */
+const withSilentFirstHost = (create: typeof postgresJs) =>
+  asBackend(async ({ address, tls: { ca }, atEnd }) => {
+    const silent = await FaultProxy.to(address)
+    atEnd(() => silent.close())
+    silent.blackHole()
+    // Version 3 checks a certificate for an IP address against the name `localhost`, unless it is given the host.
+    const ssl = { ca, host: '127.0.0.1' }
+    const database = create(urlOf(`${silent.address},${address}`), { ssl, target_session_attrs: 'primary' })
+    const backend = postgres({ database, onBackgroundFailure() {} })
+    await vi.waitFor(() => backend.listElections!(), 30_000)
+    return backend
+  })
+
+const start: Store['start'] = async ({ certFile, keyFile }, atEnd) => {
+  const server = await PostgresServer.start()
+  atEnd(() => server.close())
+  for (const setting of [`ssl_cert_file = '${certFile}'`, `ssl_key_file = '${keyFile}'`, 'ssl = on'])
+    await server.run(`ALTER SYSTEM SET ${setting}`)
+  await server.run('SELECT pg_reload_conf()')
+  await vi.waitFor(async () => expect((await server.run('SHOW ssl')).rows).toEqual([{ ssl: 'on' }]), 30_000)
+  return server.address
+}
+
+describe('under NODE_PG_FORCE_NATIVE', () => {
+  beforeAll(() => {
+    const { Client } = pg
+    Reflect.set(pg, 'Client', nativeStandIn(Client))
+    return () => Reflect.set(pg, 'Client', Client)
+  })
+  testConnections({ start, clients: { 'a URL': byUrl } })
+})
+
 testConnections({
-  async start({ certFile, keyFile }, atEnd) {
-    const server = await PostgresServer.start()
-    atEnd(() => server.close())
-    for (const setting of [`ssl_cert_file = '${certFile}'`, `ssl_key_file = '${keyFile}'`, 'ssl = on'])
-      await server.run(`ALTER SYSTEM SET ${setting}`)
-    await server.run('SELECT pg_reload_conf()')
-    await vi.waitFor(async () => expect((await server.run('SHOW ssl')).rows).toEqual([{ ssl: 'on' }]), 30_000)
-    return server.address
-  },
+  start,
   clients: {
-    'a URL': asBackend(({ address, caFile }) =>
-      postgres({ database: `${urlOf(address)}?sslmode=verify-full&sslrootcert=${caFile}` }),
-    ),
+    'a URL': byUrl,
+    'Postgres.js with a silent first host': withSilentFirstHost(postgresJs),
+    'the oldest Postgres.js with a silent first host': withSilentFirstHost(oldest('postgres')),
     'the oldest pg': asBackend(({ address, tls: { ca } }) => {
-      const database = new (oldest<typeof Pg>('pg').Pool)({ connectionString: urlOf(address), ssl: { ca } })
+      const database = new (oldest<typeof pg>('pg').Pool)({ connectionString: urlOf(address), ssl: { ca } })
       return postgres({ database: database.on('error', () => undefined) })
     }),
   },
