@@ -15,8 +15,9 @@ const DIRECT_SETTINGS = {
  * Limits the wait for locks (`lock-timeout.ts`) on a session of our own, and tunes the session if the connection is
  * *direct*. Resolves with whether it is. Never rejects, because a server may lack any of these settings.
  *
- * A pooler may hand its session to another client without resetting it. It makes up the pid that it reports at login,
- * so the settings are applied only if the server's process has that pid.
+ * A pooler may hand its session to another client without resetting it. Most make up the pid that they report at login,
+ * so the settings are applied only if the server's process has that pid. Pgpool-II passes on the real one, and counts as
+ * direct. It keeps a session for one client, and by default resets it afterwards.
  */
 export async function applySettings(
   connection: SqlConnection & Login,

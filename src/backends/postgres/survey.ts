@@ -5,7 +5,7 @@ import type { Survey } from './placement.ts'
 
 /** What the client knows about its connection. */
 export interface Login {
-  /** The server process's pid as reported at login. A pooler makes one up. */
+  /** The server process's pid as reported at login. Most poolers make one up. */
   readonly loginPid?: unknown
   /** The `search_path` that the client sent at login, whether or not it arrived. */
   readonly requestedPath?: string | undefined
