@@ -1,6 +1,7 @@
 /** One scenario for each rule that prevents two leaders after the store has lost data. */
 import { describe, expect, it } from 'vitest'
 import { createElection } from '../../election/election.ts'
+import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene, twoProcesses } from '../../../test/support/database/scene.ts'
 import { simulate } from '../../../test/support/database/simulation.ts'
 import { DATA_LOSS_MARKER } from './row-names.ts'
@@ -236,6 +237,62 @@ describe('a running process', () => {
     b.fate = () => ({ replyMs: 110 })
     expect((await lead(b)).isValid()).toBe(true)
   })
+})
+
+describe('a process that was away for more than ten leases', () => {
+  /** `b` has deleted the session of `a`, and leads `job`. */
+  async function afterAbsence(kind: ServerKind = {}, leases = 11) {
+    const stage = scene(kind)
+    const { clock, start, lead } = stage
+    const a = start('a')
+    await lead(a)
+    a.cut()
+    await clock.advanceAsync(leases * LEASE_MS)
+    const b = start('b')
+    const successor = await lead(b)
+    /** Resolves with how long `a` needs for a free election. */
+    const returns = async (name = 'free'): Promise<number> => {
+      a.heal()
+      await clock.advanceAsync(LEASE_MS / 2)
+      const askedAtMs = clock.trueMs()
+      await lead(a, name)
+      return clock.trueMs() - askedAtMs
+    }
+    return { ...stage, a, b, successor, returns }
+  }
+
+  it('leads at once, as a new process does, but distrusts what it has read before', async () => {
+    const { a, returns } = await afterAbsence()
+    const returnedAt = a.clock.wallMs()
+    expect(await returns()).toBeLessThan(50)
+    expect(a.backend.memo!.lostAt!()).toBeGreaterThanOrEqual(Math.floor(returnedAt))
+  })
+
+  it('still waits after a shorter absence, and on a server without an identity', async () => {
+    expect(await (await afterAbsence({}, 8)).returns()).toBeGreaterThan(LEASE_MS / 3)
+    expect(await (await afterAbsence({ hasIdentity: false })).returns()).toBeGreaterThan(LEASE_MS / 3)
+  })
+
+  it.each(['a failover', 'an emptied store', 'a restore that another process has noticed'])(
+    'still waits after %s',
+    async (loss) => {
+      const { clock, server, start, lead, within, b, successor, returns } = await afterAbsence()
+      await within(50, successor.resign())
+      const witness = start('witness')
+      await lead(witness, 'other')
+      await clock.advanceAsync(LEASE_MS)
+      await lead(b)
+      b.cut()
+      if (loss === 'a failover') server.promote(0.6 * LEASE_MS)
+      else if (loss === 'an emptied store') server.wipe()
+      else {
+        server.restore(0.6 * LEASE_MS)
+        void witness.election('third').campaign()
+        await within(LEASE_MS, witness.next('swap'))
+      }
+      expect(await returns()).toBeGreaterThan(LEASE_MS / 3)
+    },
+  )
 })
 
 describe('a process that has lost its session', () => {

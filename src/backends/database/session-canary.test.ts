@@ -10,6 +10,10 @@ interface Case {
   readonly rowId?: string
   readonly nowMs?: number
   readonly serverMs?: number
+  readonly wallMs?: number
+  readonly backendLeaseMs?: number
+  /** The last expiry was a rolled-back one, whose age is unknown. */
+  readonly wasRolledBack?: boolean
   /** The TTL that the last answered renewal gave the session. A standby's is three leases. @default one lease */
   readonly ttlMs?: number
   readonly leaseMs?: number
@@ -31,7 +35,9 @@ function find(given: Case): Finding {
     id: 'mine',
     leaseMs,
     scope: 'store',
-    written: { sentAtMs, forMs: ttlMs, expiresAtUs: us(ttlMs) },
+    written: { sentAtMs: given.wasRolledBack ? -Infinity : sentAtMs, forMs: ttlMs, expiresAtUs: us(ttlMs) },
+    wallAgeMs: given.wallMs ?? nowMs,
+    waitMs: given.backendLeaseMs ?? leaseMs,
     replacedUs: replacedMs === undefined ? [] : [us(replacedMs)],
     unanswered: hasUnanswered ? renewal : undefined,
     unconfirmedRenewal: hasUnanswered || askedMs !== undefined ? renewal : undefined,
@@ -96,6 +102,19 @@ const TABLE: readonly (readonly [Finding['verdict'], Finding['sign'], string, Ca
     'away',
     "this bid may have cut a standby's life",
     { ...gone, ...standby, askedMs: 1000, nowMs: 2000 },
+  ],
+  ['evicted', 'away', 'the row is gone after ten leases', { ...gone, nowMs: 10_000 }],
+  ['evicted', 'away', "the backend's lease is longer", { ...gone, nowMs: 15_000, backendLeaseMs: 2000 }],
+  ['evicted', 'away', "only the server's clock has jumped", { ...gone, serverMs: 60_000 }],
+  ['evicted', 'away', 'only the wall clock has jumped', { ...gone, nowMs: 2000, wallMs: 60_000 }],
+  ['evicted', 'away', 'the row is gone soon after a rollback', { ...gone, wasRolledBack: true }],
+  ['swept', 'long-away', 'the row is gone after more than ten leases', { ...gone, nowMs: 10_001 }],
+  ['swept', 'long-away', 'a router reports that', { ...gone, ...router, nowMs: 10_001 }],
+  [
+    'swept',
+    'long-away',
+    'a freeze has stopped the monotonic clock',
+    { ...gone, wallMs: 10_001, serverMs: 10_001 },
   ],
 ]
 

@@ -13,6 +13,7 @@ import type { DatabaseContext } from './context.ts'
 import type { JoinedSession } from './join.ts'
 import { DATA_LOSS_MARKER, TOKEN_FLOOR } from './row-names.ts'
 import type { Snapshot } from './snapshot.ts'
+import { KEPT_LEASES } from './sweeper.ts'
 
 /**
  * On a server without an identity, the row is renewed each time this fraction of a lease has passed, and at least every
@@ -49,6 +50,10 @@ export interface Expected {
   readonly scope: string
   /** The last renewal that is known to have taken effect. */
   readonly written: Written
+  /** The time since that renewal was confirmed, by the wall clock. */
+  readonly wallAgeMs: number
+  /** The lease that the process would wait after `evicted`, which is the session's or else the backend's longer one. */
+  readonly waitMs: number
   /** Earlier expiries that are late enough to be mistaken for that of an unanswered renewal. */
   readonly replacedUs: readonly number[]
   /** The first renewal since `written` that got no answer, and so may have taken effect. */
@@ -61,7 +66,8 @@ export interface Expected {
 
 /**
  * What a process can find in its own row, and which sign of data loss that is. `lost` is evidence of a loss, and `away`
- * only means that the process could have missed one. `DataLossTracker` explains the wait after each.
+ * only means that the process could have missed one. `DataLossTracker` explains the wait after each, and why none
+ * follows `long-away`.
  */
 const SIGN_AFTER = {
   /** This request has replaced the expiry that the process wrote last. */
@@ -76,6 +82,8 @@ const SIGN_AFTER = {
   vanished: 'lost',
   /** The row is missing or another session's, and may have expired. */
   evicted: 'away',
+  /** The same after more than `KEPT_LEASES` leases, when any process's routine sweep deletes the row. */
+  swept: 'long-away',
 } as const
 
 type Verdict = keyof typeof SIGN_AFTER
@@ -99,6 +107,7 @@ export class SessionCanary {
   #view: View
   #seenAtMs: number
   #written: Written
+  #writtenAtWallMs: number
   #unanswered: Sent | undefined
   #replacedUs: readonly number[] = []
   #isClosed = false
@@ -111,6 +120,7 @@ export class SessionCanary {
     this.#view = joined.view
     this.#seenAtMs = context.env.clock.monotonicMs()
     this.#written = joined
+    this.#writtenAtWallMs = context.env.clock.wallMs()
   }
 
   /**
@@ -186,7 +196,7 @@ export class SessionCanary {
 
   /** Reports any sign of data loss to the `DataLossTracker`, and returns false if the session has ended. */
   #learn(view: View, request: Pick<Expected, 'unconfirmedRenewal' | 'askedMs'>): boolean {
-    const { env, dataLoss } = this.#context
+    const { env, dataLoss, timing } = this.#context
     const nowMs = env.clock.monotonicMs()
     const lastSeenAtMs = this.#seenAtMs
     const { verdict, sign, isUnwatched, isAlive } = examine(view, nowMs, {
@@ -194,6 +204,8 @@ export class SessionCanary {
       leaseMs: this.#leaseMs,
       scope: this.#view.scope,
       written: this.#written,
+      wallAgeMs: env.clock.wallMs() - this.#writtenAtWallMs,
+      waitMs: Math.max(this.#leaseMs, timing.leaseMs),
       replacedUs: this.#replacedUs,
       unanswered: this.#unanswered,
       ...request,
@@ -204,6 +216,7 @@ export class SessionCanary {
     if (isUnwatched) dataLoss.recordPossibleFailover()
     if (sign === 'lost') dataLoss.recordLostWrites({ afterMs: lastSeenAtMs })
     if (sign === 'away') dataLoss.recordSessionExpiry()
+    if (sign === 'long-away') dataLoss.recordLongAbsence()
     // The next renewal has to start from the expiry that was found. We do not know when a rolled-back one was written,
     // so its TTL counts as used up, which makes a renewal due.
     if (verdict === 'late-renewal' || verdict === 'rolled-back') {
@@ -216,6 +229,7 @@ export class SessionCanary {
   #wrote(written: Written): void {
     const replacedUs = [...this.#replacedUs, this.#written.expiresAtUs]
     this.#written = written
+    this.#writtenAtWallMs = this.#context.env.clock.wallMs()
     this.#unanswered = undefined
     this.#replacedUs = replacedUs.filter((us) => us >= leastNextUs(written, this.#leaseMs))
   }
@@ -262,7 +276,18 @@ function verdictOnExpiry(expiresAtUs: number, isRenewed: boolean, expected: Expe
 function verdictOnAbsence(ageMs: number, nowUs: number, expected: Expected): Verdict {
   const { written, unanswered, askedMs = Infinity } = expected
   const ttlMs = Math.min(askedMs, unanswered?.forMs ?? written.forMs)
-  return ageMs < ttlMs && nowUs < written.expiresAtUs ? 'vanished' : 'evicted'
+  if (ageMs < ttlMs && nowUs < written.expiresAtUs) return 'vanished'
+  return awayMs(ageMs, nowUs, expected) > KEPT_LEASES * expected.waitMs ? 'swept' : 'evicted'
+}
+
+/**
+ * Returns the time that has certainly passed since the last renewal. A platform may stop the monotonic clock while it
+ * freezes the process. Our wall clock and the server's go on, but either may also have jumped, so both have to agree.
+ */
+function awayMs(ageMs: number, nowUs: number, { written, wallAgeMs }: Expected): number {
+  const serverAgeMs = (nowUs - written.expiresAtUs) / 1000 + written.forMs
+  // The age of an expiry that was rolled back is unknown, and counts as infinite elsewhere.
+  return Math.max(Number.isFinite(ageMs) ? ageMs : 0, Math.min(wallAgeMs, serverAgeMs))
 }
 
 /**

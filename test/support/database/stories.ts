@@ -87,6 +87,19 @@ export const STORIES = {
     ],
   },
 
+  /** A function is frozen for so long that a newcomer deletes its session. It thaws, and wants that newcomer's lock. */
+  thaw: {
+    faultsMs: [11_950, 12_500],
+    script: [
+      [0, (stage) => stage.campaign('a', 'job')],
+      [100, (stage) => stage.stall('a', 11_900)],
+      [11_000, (stage) => stage.campaign('b', 'job')],
+      [11_950, (stage) => stage.campaign('b', LOCK)],
+      [12_000, (stage) => stage.campaign('a', LOCK)],
+      [12_200, (stage) => stage.resign('b', LOCK)],
+    ],
+  },
+
   /** Somebody deletes the row of an election that has a leader and a standby. */
   'deleted-row': {
     faultsMs: [300, 1300],
