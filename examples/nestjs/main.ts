@@ -26,37 +26,38 @@ class Mailer implements OnApplicationShutdown {
 @Module({ providers: [Mailer], exports: [Mailer] })
 class MailModule {}
 
+// Nest creates providers inside the span of its start, which all renewals would then join for ever.
+const stopping = new AbortController()
+const shop = createMandate({
+  name: 'nestjs',
+  backend,
+  signal: stopping.signal,
+  logger: new Logger('Mandate'),
+})
+
 @Injectable()
 class Reports implements OnApplicationBootstrap, OnModuleDestroy, OnApplicationShutdown {
-  private readonly stopping = new AbortController()
-  private readonly shop = createMandate({
-    name: 'nestjs',
-    backend,
-    signal: this.stopping.signal,
-    logger: new Logger('Mandate'),
-  })
-
   constructor(private readonly mailer: Mailer) {}
 
   onApplicationBootstrap() {
-    this.shop.cron('report', '*/5 * * * * *', async ({ tick, signal }) => {
+    shop.cron('report', '*/5 * * * * *', async ({ tick, signal }) => {
       console.log(`${process.pid} begins the report of ${tick.toISOString()}`)
       await this.mailer.send(`the report of ${tick.toISOString()}`, signal)
     })
   }
 
   sendSummary() {
-    return this.shop.lock('summary', ({ leaseSignal }) => this.mailer.send('the summary', leaseSignal))
+    return shop.lock('summary', ({ leaseSignal }) => this.mailer.send('the summary', leaseSignal))
   }
 
   // Nest calls this before it closes its server. Loops and jobs stop, but locks keep working.
   onModuleDestroy() {
-    this.stopping.abort()
+    stopping.abort()
   }
 
   // Nest calls this after the last request has been answered. It waits for a running job.
   onApplicationShutdown() {
-    return this.shop.close()
+    return shop.close()
   }
 }
 

@@ -72,7 +72,12 @@ test('the SDK of OpenTelemetry gets a span for each leadership, and metrics', as
     },
     {
       name: 'mandate.leadership',
-      attributes: { ...about, 'mandate.token': '2', 'mandate.loss.reason': 'revoked' },
+      attributes: {
+        ...about,
+        'mandate.token': '2',
+        'mandate.loss.reason': 'revoked',
+        'error.type': 'revoked',
+      },
       status: { code: 2, message: 'leadership lost: revoked' },
     },
   ])

@@ -12,7 +12,7 @@ import { spreadInstruments } from './spread-instruments.ts'
 import { JobInstruments } from './job-instruments.ts'
 import { lockInstruments } from './lock-metrics.ts'
 import type { Attributes, Meter } from './meter.ts'
-import { ERROR_STATUS, offerTracer, type Span, type Tracer } from './spans.ts'
+import { markAsFailed, offerTracer, type Span, type Tracer } from './spans.ts'
 
 /** The part of OpenTelemetry's `TracerProvider` that Mandate uses. */
 export interface TracerSource {
@@ -119,8 +119,8 @@ export class MandateInstrumentation {
     const labels = { ...labelsOf(election), 'mandate.loss.reason': reason }
     this.#instruments?.duration.record((performance.now() - held.sinceMs) / 1000, labels)
     held.span?.setAttribute('mandate.loss.reason', reason)
-    if (!isGivenUp(reason))
-      held.span?.setStatus({ code: ERROR_STATUS, message: `leadership lost: ${reason}` })
+    if (held.span !== undefined && !isGivenUp(reason))
+      markAsFailed(held.span, { type: reason, message: `leadership lost: ${reason}` })
     this.#end(key, held)
   }
 

@@ -1,5 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
-import { context, ROOT_CONTEXT, SpanStatusCode, type Context, type ContextManager } from '@opentelemetry/api'
+import { context, createContextKey, ROOT_CONTEXT, SpanStatusCode, trace } from '@opentelemetry/api'
+import type { Context, ContextManager } from '@opentelemetry/api'
 import { registerInstrumentations } from '@opentelemetry/instrumentation'
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import { expect, it, onTestFinished } from 'vitest'
@@ -98,10 +99,53 @@ it('marks each failed attempt with its error, and hides the secrets in it', asyn
   expect(spans('mandate.job.run')).toMatchObject(
     ['1', '2'].map((attempt) => ({
       status,
-      attributes: { 'mandate.job.attempt': attempt, 'mandate.job.outcome': 'failed' },
+      attributes: { 'mandate.job.attempt': attempt, 'mandate.job.outcome': 'failed', 'error.type': 'Error' },
     })),
   )
   expect(JSON.stringify(spans('mandate.job.run'))).not.toContain('hunter2')
+})
+
+class OutOfStock extends Error {}
+
+it.for<[string, string, unknown]>([
+  ['an error with a name', 'RangeError', new RangeError('no rows')],
+  ['a subclass without a name', 'OutOfStock', new OutOfStock()],
+  ["a signal's timeout", 'TimeoutError', new DOMException('too late', 'TimeoutError')],
+  ['an error with a URL as its name', '_OTHER', Object.assign(new Error(), { name: 'redis://:hunter2@db' })],
+  ['a record', '_OTHER', { name: 'Alice' }],
+  ['null', '_OTHER', null],
+])('gives a run that throws %s the error.type %s', async ([, type, thrown]) => {
+  const { cluster, shop, spans } = traced()
+  const run = shop.run('report', cluster.clock.wallMs(), () => Promise.reject(thrown as Error))
+  await cluster.run(run.catch(() => undefined))
+  expect(spans('mandate.job.run')).toMatchObject([{ attributes: { 'error.type': type } }])
+})
+
+it('calls onError in the span of the failed run, and otherwise in the context of createMandate()', async () => {
+  const { cluster, inSpan, spans } = traced()
+  const [tenant, key] = [new AsyncLocalStorage<string>(), createContextKey('tenant')]
+  const as = <T>(name: string, call: () => T): T =>
+    tenant.run(name, () => context.with(context.active().setValue(key, name), call))
+  const seen = () => ({
+    span: trace.getActiveSpan()?.spanContext().spanId,
+    tenants: [tenant.getStore(), context.active().getValue(key)],
+  })
+  const [runs, reports]: [ReturnType<typeof seen>[], unknown[]] = [[], []]
+  const onError = () => (reports.push(seen()), inSpan('report', () => undefined))
+  const { backend } = cluster.process('b')
+  const bank = await inSpan('startup', () =>
+    as('creator', () => createMandate({ name: 'bank', backend, timezone: 'UTC', logger: false, onError })),
+  )
+  const fail = (): never => {
+    runs.push(seen())
+    tenant.enterWith('work')
+    throw new Error('the mail server is down')
+  }
+  as('scheduler', () => bank.cron('mail', NEVER, fail, { retries: 1 }))
+  await cluster.run(bank.trigger('mail'))
+  await cluster.advance('1h')
+  expect(reports).toEqual(runs.map(({ span }) => ({ span, tenants: ['creator', 'creator'] })))
+  expect(spans('report')).toMatchObject([{ parent: 'mandate.job.run' }, { parent: 'mandate.job.run' }])
 })
 
 it('ends the span of a run whose work hangs when that is abandoned', async () => {
@@ -110,7 +154,7 @@ it('ends the span of a run whose work hangs when that is abandoned', async () =>
   await cluster.run(shop.trigger('report'))
   await cluster.advance('10s')
   expect(spans('mandate.job.run')).toMatchObject([
-    { status: { message: expect.stringContaining('timed out') } },
+    { status: { message: expect.stringContaining('timed out') }, attributes: { 'error.type': 'TIMEOUT' } },
   ])
 })
 
@@ -132,6 +176,7 @@ it('gives the wait of each lock call a span under its own caller, without the se
     ['impatient', 'timeout', SpanStatusCode.ERROR],
     ['queued', 'granted', SpanStatusCode.UNSET],
   ])
+  expect(waits.flatMap(({ attributes }) => attributes['error.type'] ?? [])).toEqual(['TIMEOUT'])
   expect(waits[0]?.attributes['mandate.lock.name']).toContain('bank.example')
   expect(JSON.stringify(waits)).not.toContain('hunter2')
 })

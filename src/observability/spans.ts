@@ -25,6 +25,17 @@ export interface Span {
 
 export const ERROR_STATUS = 2
 
+/** Why a span has failed. `type` becomes `error.type`, which should have few values. */
+export interface SpanFailure {
+  readonly type: string
+  readonly message: string
+}
+
+export function markAsFailed(span: Span, { type, message }: SpanFailure): void {
+  span.setAttribute('error.type', type)
+  span.setStatus({ code: ERROR_STATUS, message })
+}
+
 interface TracerRequest {
   tracer?: Tracer | undefined
 }
@@ -53,7 +64,26 @@ interface Run {
   readonly candidateId: string
 }
 
+interface RunEnd {
+  readonly outcome: string
+  readonly error?: string | undefined
+  /** Absent if the work was stopped without having thrown. */
+  readonly errorType?: string | undefined
+}
+
 const spansOfRuns = new WeakMap<Run, Span>()
+
+/**
+ * A tracer can only activate a span that it begins. For an existing one, we use the two symbols by which all copies of
+ * `@opentelemetry/api` 1.x in a process share the context manager and the active span.
+ */
+const API_KEY = Symbol.for('opentelemetry.js.api.1')
+const SPAN_KEY = Symbol.for('OpenTelemetry Context Key SPAN')
+
+interface ContextManager {
+  active(): { setValue(key: symbol, value: unknown): unknown }
+  with<T>(context: unknown, call: () => T): T
+}
 
 /**
  * Makes each call of `work` begin a span, which is the active one for the work, and lasts until `endRunSpan()`.
@@ -82,28 +112,34 @@ export function withRunSpan<R extends Run>(
 }
 
 /** The span ends as the run is recorded, so work that hangs and is abandoned has one too. */
-export function endRunSpan(
-  run: Run,
-  end: { readonly outcome: string; readonly error?: string | undefined },
-): void {
+export function endRunSpan(run: Run, { outcome, error: message, errorType: type = outcome }: RunEnd): void {
   const span = spansOfRuns.get(run)
-  if (span !== undefined) finish(span, 'mandate.job.outcome', end.outcome, end.error)
+  if (span === undefined) return
+  finish(span, 'mandate.job.outcome', outcome, message === undefined ? undefined : { type, message })
+}
+
+/** Calls `call` in the current context, but with the span of `run` as the active one. */
+export function inRunSpan<T>(run: Run, call: () => T): T {
+  const span = spansOfRuns.get(run)
+  const manager = (globalThis as { [API_KEY]?: { readonly context?: ContextManager } })[API_KEY]?.context
+  if (span === undefined || manager === undefined) return call()
+  return manager.with(manager.active().setValue(SPAN_KEY, span), call)
 }
 
 /** Begins a span under the active one, and returns the function that ends it. Undefined if nothing is recorded. */
 export function startLockWaitSpan(
   application: string,
   lockOf: () => string,
-): ((outcome: string, error?: string) => void) | undefined {
+): ((outcome: string, failure?: SpanFailure) => void) | undefined {
   const span = offeredTracer()?.startSpan('mandate.lock.wait', {
     root: false,
     attributes: { 'mandate.application': application, 'mandate.lock.name': lockOf() },
   })
-  return span && ((outcome, error) => finish(span, 'mandate.lock.outcome', outcome, error))
+  return span && ((outcome, failure) => finish(span, 'mandate.lock.outcome', outcome, failure))
 }
 
-function finish(span: Span, attribute: string, outcome: string, error: string | undefined): void {
+function finish(span: Span, attribute: string, outcome: string, failure: SpanFailure | undefined): void {
   span.setAttribute(attribute, outcome)
-  if (error !== undefined) span.setStatus({ code: ERROR_STATUS, message: error })
+  if (failure !== undefined) markAsFailed(span, failure)
   span.end()
 }

@@ -5,7 +5,7 @@ import { expect, onTestFinished } from 'vitest'
 import { listFiles } from '../../scripts/check-text.mjs'
 import { root } from '../../scripts/check/steps.mjs'
 import { createMandate } from '../../src/app/index.ts'
-import { memory } from '../../src/backends/memory.ts'
+import { memory, memorySpace } from '../../src/backends/memory.ts'
 import { workMetrics } from '../../src/cli/commands/serve/observer-metrics.ts'
 import { createElection } from '../../src/index.ts'
 import type { Attributes } from '../../src/observability/meter.ts'
@@ -86,7 +86,8 @@ async function startProcesses(): Promise<string[]> {
 }
 
 async function startApplication() {
-  const backend = memory({ onBackgroundFailure: () => undefined })
+  const space = memorySpace()
+  const backend = memory({ space, onBackgroundFailure: () => undefined })
   await createElection({ name: 'billing', backend }).tryLead(() => undefined)
   const shop = createMandate({ name: 'shop', backend, leaseMs: 1000, drainMs: 0 })
   onTestFinished(() => shop.close())
@@ -94,6 +95,16 @@ async function startApplication() {
   shop.spread('tenants', ['acme'], (_key, leadership) => untilAborted(leadership), { settleMs: 100 })
   shop.every('report', '1h', () => undefined)
   shop.every('export', '1h', untilAborted)
+  // Only a span that has failed has `error.type`.
+  const revoked = await createElection({ name: 'revoked', backend, logger: false }).campaign()
+  space.revoke('revoked')
+  await revoked.lost
+  const held = await shop.acquireLock('busy')
+  await expect(shop.lock('busy', () => undefined, { waitMs: 1 })).rejects.toBeDefined()
+  await held.release()
+  await expect(
+    shop.run('broken', Date.now(), () => Promise.reject(new Error('broken'))),
+  ).rejects.toBeDefined()
   return shop
 }
 
