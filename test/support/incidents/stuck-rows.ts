@@ -49,20 +49,23 @@ export const STUCK_ROWS: readonly Row[] = [
 /** These need a store that carries `mandate resign --force` from a replica's own login. */
 export const FORCED_ROWS: readonly Row[] = [
   [
-    'relay',
+    'courier',
     'a successor keeps failing while old work still runs',
     async (scene) => {
-      const old = scene.replica('relay-1', ['deaf election'], ['election'])
+      const old = scene.replica('courier-1', ['deaf election'], ['election'])
       await untilBegun(old)
-      const successor = scene.replica('relay-2', ['election'], ['election'])
-      const forcing = scene.mandate('resign', 'relay', '--force')
+      const successor = scene.replica('courier-2', ['election'], ['election'])
+      const forcing = scene.mandate('resign', 'courier', '--force')
       expect(await forcing.ended, forcing.stderr).toBe(0)
       await scene.expect({
-        problems: [/has had failing work on relay-\d .*: no paper/, /has work that still runs on relay-1/],
-        signs: [expect.stringMatching(/^work failing on relay-\d/) as string, 'work stuck'],
+        problems: [
+          /has had failing work on courier-\d .*: no paper/,
+          /has work that still runs on courier-1/,
+        ],
+        signs: [expect.stringMatching(/^work failing on courier-\d/) as string, 'work stuck'],
       })
       for (const replica of [old, successor]) replica.kill('SIGTERM')
-      scene.replica('relay-3', ['election'])
+      scene.replica('courier-3', ['election'])
       await scene.expect(FINE)
     },
   ],
