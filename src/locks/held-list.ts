@@ -1,4 +1,7 @@
-/** The object that the work of a list gets. Like `HeldLock`, it keeps its getters where no logger looks for them. */
+/**
+ * The object that the work of a list receives. Reading `signal` affects how the call ends (`hold.ts`), so the getters
+ * are on the prototype, where a logger does not call them.
+ */
 import { linkSignals } from '../waiting/abort.ts'
 import type { Lock, LockJson, LockList } from './api.ts'
 
@@ -41,7 +44,7 @@ export class HeldList implements LockList {
   }
 }
 
-/** The signals of a hold live no longer than its list, so they are never unlinked. */
+/** The listeners need not be removed, because each lock's signal is discarded together with the list. */
 function anyOf(locks: readonly Lock[], name: SignalName): AbortSignal {
   return linkSignals([...new Set(locks)].map((lock) => lock[name])).signal
 }

@@ -148,6 +148,21 @@ describe('the wait for a list', () => {
     expect(await fleet.settle(call, 100)).toBe(true)
   })
 
+  it('does not take a name that it has lost for one that somebody holds, even without a wait', async () => {
+    const { fleet, revoke } = await threeReplicas({ onDatabase: false })
+    const backend = fleet.connect('d')
+    const shop = fleet.application('d', { backend })
+    await fleet.settle(
+      shop.lock('own', () => 0),
+      100,
+    )
+    fleet.space.delayReplies(backend, 20)
+    const call = shop.tryLock(['a', 'b'], (list) => list.isValid())
+    await fleet.pass(10)
+    void revoke('a')
+    expect(await fleet.settle(call, 500)).toEqual({ ran: true, value: true })
+  })
+
   it('gets DEADLOCK for a name of the calling work', async () => {
     const { fleet, shops } = await threeReplicas()
     const call = shops[0].lock(['a', 'b'], () => shops[0].lock(['a', 'c'], () => 1, { waitMs: 100 }))
