@@ -25,7 +25,7 @@ export async function etcd({ members = 1 } = {}) {
     return serve(programs.etcd, args, { isReady: async () => (await fetch(`${url}/health`)).ok })
   }
   const stops = await Promise.all(urls.map(startMember))
-  return { port: ports[0], url: urls[0], urls, close: () => Promise.all(stops.map((stop) => stop())) }
+  return { port: ports[0], url: http(ports[0]), urls, close: () => Promise.all(stops.map((stop) => stop())) }
 }
 
 export async function consul() {

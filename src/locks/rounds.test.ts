@@ -91,7 +91,7 @@ it.each([
   const rounds = new Rounds(electionSettings({ name: 'shop', backend: connect('a') }))
   const observe = (_election: string, events: ObserveEvents) => {
     events.vacant()
-    events.led({ id: 'b', token: 1n, metadata } as LeaderRecord)
+    events.led({ id: 'b', token: 1n, metadata })
     return { close: () => undefined }
   }
   const next = rounds.awaitNext('x', { observe } as unknown as Session, { isSingleAttempt: true })

@@ -176,7 +176,7 @@ describe('the wait for a list', () => {
     [items(101), {}, 'LIMIT_EXCEEDED'],
   ])('does not begin for bad arguments (%#)', async (names, options, code) => {
     const { shops } = await threeReplicas()
-    await expect(shops[0].lock(names, () => 1, options)).rejects.toMatchObject({ code })
+    await expect(shops[0].lock(names, () => 1, options as object)).rejects.toMatchObject({ code })
   })
 })
 

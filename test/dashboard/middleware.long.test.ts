@@ -230,7 +230,9 @@ test("a proxy's error page that may be cached does not outlast the outage", asyn
 })
 
 test('a maintenance page that announces an hour is asked again within 30 s', async () => {
-  const { gate, page } = await behind((_, response) => response.writeHead(503, { 'retry-after': '3600' }).end())
+  const { gate, page } = await behind((_, response) =>
+    response.writeHead(503, { 'retry-after': '3600' }).end(),
+  )
   gate.isClosed = true
   await page.getByRole('heading', { name: /^No answer .*status 503.* again in \d+ s/ }).waitFor()
   gate.isClosed = false

@@ -1,5 +1,6 @@
 /** Reads the errors of PostgreSQL's clients, however an ORM has wrapped them. */
 import { fieldsOf, type Fields } from '../../clients/foreign-data.ts'
+import { STALE_TOKEN } from './checks.ts'
 
 /** The server's codes for a signal and for the idle limit, and that of Prisma 8. They count at any depth. */
 const DATABASE_CODES = ['57P01', '25P03', 'DRIVER.NOT_CONNECTED']
@@ -28,6 +29,12 @@ export function driverError(error: unknown, sqlState: string): Fields | undefine
   let layers = layersOf(error)
   for (let depth = 1; depth < 4; depth++) layers = layers.flatMap(layersOf)
   return layers.find(({ code, errno }) => code === sqlState || errno === sqlState)
+}
+
+/** Whether the guard's check has refused the token of this election. Its message ends with that name. */
+export function isRefusalFor(error: unknown, election: string): boolean {
+  const { message } = driverError(error, STALE_TOKEN) ?? {}
+  return String(message).endsWith(election)
 }
 
 /**

@@ -1,8 +1,7 @@
 /** Turns what a program gives the guard into fences, of which a list of locks has several. */
 import { invalidOption } from '../../input/invalid-option.ts'
 import { fenceOf, isKnownValid, type Fence, type FenceJson } from '../guard.ts'
-import { STALE_TOKEN } from './checks.ts'
-import { driverError } from './failures.ts'
+import { isRefusalFor } from './failures.ts'
 
 type TokenHolder = Parameters<typeof fenceOf>[0]
 
@@ -24,8 +23,7 @@ export function fencesIn(source: FenceSource, toFence = fenceOf): readonly (Fenc
 
 /** The fence that an error is about: the one that it names, or else one that is no longer valid. */
 export function blamed(error: unknown, fences: readonly (Fence | FenceJson)[]): Fence | FenceJson {
-  const message = String(driverError(error, STALE_TOKEN)?.['message'])
-  const named = fences.find(({ election }) => message.endsWith(election))
+  const named = fences.find(({ election }) => isRefusalFor(error, election))
   return named ?? fences.find((fence) => !isKnownValid(fence)) ?? fences[0]!
 }
 
