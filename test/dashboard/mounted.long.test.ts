@@ -135,7 +135,7 @@ test('the keyboard is enough to find an election, and to hand it to a chosen sta
     await page.getByText(`Page ${number} of 3`).waitFor()
   }
   await page.getByRole('searchbox').pressSequentially('bill')
-  await page.getByRole('heading', { name: 'Jobs 0 of 45' }).waitFor()
+  await page.getByRole('heading', { name: /^Jobs/ }).waitFor({ state: 'detached' })
   await page.getByRole('row', { name: /^billing led web-1 .*web-\d, web-\d/ }).waitFor()
   // A question opens on its harmless answer.
   for (const key of ['Tab', 'Enter', 'Enter', 'Enter', 'Shift+Tab']) await page.keyboard.press(key)
@@ -227,7 +227,7 @@ test('the list and the page of a job fit a phone, and the way back keeps the fil
   )
   await expectTidy(page, 'buttons')
   await page.getByRole('searchbox').fill('smtp')
-  await page.getByRole('heading', { name: 'Spreads 0 of 1' }).waitFor()
+  await page.getByRole('heading', { name: /^Spreads/ }).waitFor({ state: 'detached' })
   await page.getByRole('table').getByRole('link', { name: 'report' }).click()
   await page.getByRole('heading', { name: 'Recent runs 10' }).waitFor()
   await expectTidy(page, 'job')
