@@ -1,6 +1,6 @@
 /**
- * The object that the work of a list receives. Reading `signal` affects how the call ends (`hold.ts`), so the getters
- * are on the prototype, where a logger does not call them.
+ * The object that the work of a list receives. Reading `signal` affects how the call ends (`hold.ts`), so logging the
+ * object must not read it. The getters are therefore on the prototype, which loggers do not enumerate.
  */
 import { linkSignals } from '../waiting/abort.ts'
 import type { Lock, LockJson, LockList } from './api.ts'
@@ -44,7 +44,10 @@ export class HeldList implements LockList {
   }
 }
 
-/** The listeners need not be removed, because each lock's signal is discarded together with the list. */
+/**
+ * A name that was listed twice appears twice in `locks`. The listeners need not be removed, because each lock's signal
+ * is discarded together with the list.
+ */
 function anyOf(locks: readonly Lock[], name: SignalName): AbortSignal {
   return linkSignals([...new Set(locks)].map((lock) => lock[name])).signal
 }
