@@ -34,14 +34,16 @@ function setUp() {
 
 test.each(KEYS)('the failing key %s is stored and logged without its secret', async (key) => {
   const { fleet, shop, read, write } = setUp()
+  let sent: unknown
   shop.spread('feeds', [key], (_, leadership) => {
-    write(JSON.stringify(leadership))
+    sent = JSON.parse(JSON.stringify(leadership))
     write(inspect(leadership))
     void leadership.lost.then(() => write((leadership.signal.reason as Error).message))
     throw new Error('the feed is down')
   })
   await fleet.pass(MINUTE_MS)
   expect((await read()).problems).toMatchObject([{ description: expect.stringContaining('***') as unknown }])
+  expect(sent).toMatchObject({ key })
 })
 
 test.each(KEYS)('the key %s is stuck and then abandoned without its secret', async (key) => {

@@ -2,7 +2,8 @@
  * Nobody looks at the result of a scheduled job. If that result stands for work that has not happened yet, the run would
  * be recorded as a success although nothing was sent, or while its command still runs beside the next tick.
  */
-import { ChildProcess } from 'node:child_process'
+// Every program loads this file, and a named import would fail in a test that mocks only a part of that module.
+import * as childProcess from 'node:child_process'
 import { inspect, types } from 'node:util'
 import { lazyWorkIn } from '../../election/work/lazy-results.ts'
 import { MandateError } from '../../errors.ts'
@@ -27,7 +28,7 @@ export function adviceOnResult(result: unknown): string | undefined {
 }
 
 function problemOf(result: unknown): string | undefined {
-  if (result instanceof ChildProcess && result.exitCode === null && result.signalCode === null)
+  if (result instanceof childProcess.ChildProcess && result.exitCode === null && result.signalCode === null)
     return 'a child process that has not ended. Await it, for example with `promisify(execFile)`'
   return lazyWorkIn(result)
 }
