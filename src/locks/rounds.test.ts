@@ -1,7 +1,7 @@
 /** Locks on a store that gives an election to the first bidder, and keeps every name. */
 import { describe, expect, it } from 'vitest'
 import { memory } from '../backends/memory.ts'
-import type { Backend, LeaderRecord, ObserveEvents, Session } from '../contract/backend.ts'
+import type { Backend, ObserveEvents, Session } from '../contract/backend.ts'
 import { HELD_BACK_KEY } from '../contract/lock-names.ts'
 import { electionSettings } from '../election/options.ts'
 import { defineRecordStore } from '../runtime/record-store/define-record-store.ts'

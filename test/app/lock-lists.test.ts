@@ -169,14 +169,14 @@ describe('the wait for a list', () => {
     await expect(fleet.settle(call, 500)).rejects.toMatchObject({ code: 'DEADLOCK', details: { lock: 'a' } })
   })
 
-  it.each([
+  it.each<[string[], object, string]>([
     [[], {}, 'INVALID_OPTIONS'],
     [['a', ''], {}, 'INVALID_OPTIONS'],
     [['a'], { exactName: 'a' }, 'INVALID_OPTIONS'],
     [items(101), {}, 'LIMIT_EXCEEDED'],
   ])('does not begin for bad arguments (%#)', async (names, options, code) => {
     const { shops } = await threeReplicas()
-    await expect(shops[0].lock(names, () => 1, options as object)).rejects.toMatchObject({ code })
+    await expect(shops[0].lock(names, () => 1, options)).rejects.toMatchObject({ code })
   })
 })
 
