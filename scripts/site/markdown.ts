@@ -36,7 +36,7 @@ export function slugify(heading: string): string {
 /** The members of a token of markdown-it that are used here. */
 export interface Token {
   readonly type: string
-  /** Only a token of the type `inline`, which follows the opening of each cell, has any. */
+  /** Null unless the token's type is `inline`. Such a token follows the opening of each cell. */
   readonly children: readonly { readonly content: string }[] | null
   attrSet(name: string, value: string): void
 }

@@ -2,7 +2,7 @@
 export const FOR_GUARDS = Symbol('for guards')
 
 export interface GuardedLock {
-  /** Unlike `lock.isValid()`, it does not count as the program having seen a loss. */
+  /** The same answer as `lock.isValid()`, but reading it does not record that the program has seen a loss. */
   readonly isHeld: boolean
   /** The guard tells the program that the lock is lost, so the disposer need not say it again. */
   noteLossSeen(): void

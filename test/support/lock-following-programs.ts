@@ -32,7 +32,7 @@ function endless(shop: Mandate, stage: Stage) {
   const work = ({ signal }: Lock): Promise<never> => (begun.resolve(signal), request(signal))
   const call = async (options?: LockOptions): Promise<void> =>
     expect(await errorOf(shop.lock('import', work, options))).toMatchObject(INTERRUPTED)
-  /** How long after `stop` the work's signal aborts. It is told from the order of timers, which a busy machine keeps. */
+  /** How long after `stop` the work's signal aborts. It compares timers, whose order holds even on a busy machine. */
   const delayAfter = async (stop: AbortSignal): Promise<string> => {
     const signal = await begun.promise
     await aborted(stop)

@@ -47,7 +47,7 @@ describe.each<[string, ServerKind]>([
   ['without notifications', { hasNotifications: false }],
   ['that takes bids apart from renewals', { timeFrom: 'primary' }],
 ])('on a server %s', (_, kind) => {
-  it('each holder begins with a higher token that the store has already, and nothing is released in between', async () => {
+  it('each holder begins only after the store has raised its token, and nothing is released in between', async () => {
     const { within, a, expectRisingTokens } = await twoShops(kind)
     a.process.requests.length = 0
     await within(LEASE_MS, a.holdMany(30))
