@@ -175,6 +175,8 @@ it('three deploys, a kill -9 and a restart of the database lose and double no ti
     const runner = () => replicas.find((each) => begun(each, slow).length > 0)
     await eventually(runner).toBeDefined()
     const leader = runner()!
+    // The leader may have polled between the two inserts, and begins no further customer once it is told to stop.
+    await eventually(() => leader.output).toContain(`begins c${round}-`)
     if (fault === 'restart') await server.restart()
     else {
       leader.process.kill(fault === 'kill' ? 'SIGKILL' : 'SIGTERM')
