@@ -1,5 +1,6 @@
 import { devNull } from 'node:os'
 import type { ConnectionOptions } from 'node:tls'
+import { promisify } from 'node:util'
 import pg from 'pg'
 import { expect, it } from 'vitest'
 import { mongodbOptions, mysqlOptions, pgOptions, redisOptions } from './client-tls.ts'
@@ -49,6 +50,22 @@ it.each([
     const connectionString = `postgres://h/db?${keys}${more}`
     expect([more, checksOf(pgOptions(connectionString))]).toEqual([more, checksOf({ connectionString })])
   }
+})
+
+it.each([
+  ['sslmode=verify-full&sslrootcert=FILE', "sslmode='verify-full' sslrootcert='FILE'"],
+  ['sslmode=require', "sslmode='verify-full'"],
+  ['sslmode=verify-ca&uselibpqcompat=true&sslrootcert=FILE', "sslmode='verify-ca' sslrootcert='FILE'"],
+  ['sslmode=no-verify&sslrootcert=FILE', "sslmode='require'"],
+  ['sslcert=FILE&sslkey=FILE', "sslmode='verify-full' sslkey='FILE' sslcert='FILE'"],
+])('demands of pg-native what %s demands', async (query, keys) => {
+  const client = new pg.Client(pgOptions(`postgres://127.0.0.1/db?${query.replaceAll('FILE', devNull)}`))
+  // Both clients of `pg` have this object, and the native one hands its text to libpq.
+  const parameters = Reflect.get(client, 'connectionParameters') as {
+    getLibpqConnectionString(done: (error: Error | null, text: string) => void): void
+  }
+  const text = await promisify(parameters.getLibpqConnectionString.bind(parameters))()
+  expect(text).toContain(` ${keys.replaceAll('FILE', devNull)} dbname=`)
 })
 
 it('checks the host name if the CA file is empty', () => {
