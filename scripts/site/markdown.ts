@@ -36,7 +36,7 @@ export function slugify(heading: string): string {
 /** The members of a token of markdown-it that are used here. */
 export interface Token {
   readonly type: string
-  /** Null unless the token's type is `inline`. Such a token follows the opening of each cell. */
+  /** A cell's text is in the children of the `inline` token that follows its opening tag. Other tokens have null. */
   readonly children: readonly { readonly content: string }[] | null
   attrSet(name: string, value: string): void
 }

@@ -2,7 +2,10 @@
 export const FOR_GUARDS = Symbol('for guards')
 
 export interface GuardedLock {
-  /** The same answer as `lock.isValid()`, but reading it does not record that the program has seen a loss. */
+  /**
+   * Whether the lock is still held. Guards read this instead of calling `lock.isValid()`, because that call tells the
+   * disposer that the program already knows of a loss.
+   */
   readonly isHeld: boolean
   /** The guard tells the program that the lock is lost, so the disposer need not say it again. */
   noteLossSeen(): void

@@ -32,7 +32,10 @@ function endless(shop: Mandate, stage: Stage) {
   const work = ({ signal }: Lock): Promise<never> => (begun.resolve(signal), request(signal))
   const call = async (options?: LockOptions): Promise<void> =>
     expect(await errorOf(shop.lock('import', work, options))).toMatchObject(INTERRUPTED)
-  /** How long after `stop` the work's signal aborts. It compares timers, whose order holds even on a busy machine. */
+  /**
+   * Describes the delay between `stop` and the abort of the work's signal. A busy machine would distort a measured time,
+   * so the result depends only on which timers fire before the abort.
+   */
   const delayAfter = async (stop: AbortSignal): Promise<string> => {
     const signal = await begun.promise
     await aborted(stop)

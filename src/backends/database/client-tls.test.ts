@@ -58,9 +58,9 @@ it.each([
   ['sslmode=verify-ca&uselibpqcompat=true&sslrootcert=FILE', "sslmode='verify-ca' sslrootcert='FILE'"],
   ['sslmode=no-verify&sslrootcert=FILE', "sslmode='require'"],
   ['sslcert=FILE&sslkey=FILE', "sslmode='verify-full' sslkey='FILE' sslcert='FILE'"],
-])('demands of pg-native what %s demands', async (query, keys) => {
+])('passes %s on to pg-native', async (query, keys) => {
   const client = new pg.Client(pgOptions(`postgres://127.0.0.1/db?${query.replaceAll('FILE', devNull)}`))
-  // Both clients of `pg` have this object, and the native one hands its text to libpq.
+  // `pg-native` is not installed, but the JavaScript client can build the same connection string for libpq.
   const parameters = Reflect.get(client, 'connectionParameters') as {
     getLibpqConnectionString(done: (error: Error | null, text: string) => void): void
   }

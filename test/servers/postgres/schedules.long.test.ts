@@ -175,7 +175,8 @@ it('three deploys, a kill -9 and a restart of the database lose and double no ti
     const runner = () => replicas.find((each) => begun(each, slow).length > 0)
     await eventually(runner).toBeDefined()
     const leader = runner()!
-    // The leader may have polled between the two inserts, and begins no further customer once it is told to stop.
+    // If the leader polled between the two inserts, it knows only the slow customer. A stopping leader starts no new
+    // syncs, so wait until it has started the others.
     await eventually(() => leader.output).toContain(`begins c${round}-`)
     if (fault === 'restart') await server.restart()
     else {
