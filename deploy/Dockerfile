@@ -1,5 +1,5 @@
 # The image of `mandate serve`, and what an image of your own takes `mandate run` from (docs/backends/kubernetes.md).
-# Build in the root of the repository: docker build -f deploy/Dockerfile -t mandate:1.0.0-rc.2 .
+# Build in the root of the repository: docker build -f deploy/Dockerfile -t mandate:1.0.0-rc.3 .
 
 FROM node:26-bookworm-slim AS build
 WORKDIR /build

@@ -13,7 +13,7 @@ const versions = Object.keys(releaseCommits).toSorted(compareVersions)
 export const previousVersion = versions.at(-1)!
 
 /** The promises of docs/reference/stability.md hold from this release on. */
-export const firstPromised = '1.0.0-rc.2'
+export const firstPromised = '1.0.0-rc.3'
 
 /** The two ends of the releases whose programs, scripts and replicas have to work with the checkout. */
 export const promisedVersions = [...new Set([firstPromised, previousVersion])].toSorted(compareVersions)

@@ -22,7 +22,7 @@ spec:
       # A sidecar that starts before the program and stops after it (Kubernetes 1.29).
       initContainers:
         - name: mandate
-          image: mandate:1.0.0-rc.2
+          image: mandate:1.0.0-rc.3
           restartPolicy: Always
           args: ['serve', 'billing', '--http', ':4040']
           env:
