@@ -2,7 +2,6 @@
 import { posix } from 'node:path'
 import { replaceLinks, titleOf } from './markdown.ts'
 import type { Pages } from './pages.ts'
-import { isHistory } from './search.ts'
 import { apiOf, examplesOf, manualOf, type Section } from './sidebar.ts'
 
 const HEADING = `# Mandate
@@ -19,10 +18,7 @@ export function llmsFiles(pages: Pages, address: string): Pages {
       return [path, replaceLinks(plain, (href) => `(${address}${posix.join(posix.dirname(path), href)})`)]
     }),
   )
-  const manual = manualOf(pages).map(({ title, paths }) => ({
-    title,
-    paths: paths.filter((path) => !isHistory(path)),
-  }))
+  const manual = manualOf(pages)
   const listOf = ({ title, paths }: Section): string =>
     `## ${title}\n\n${paths.map((path) => `- [${titleOf(pages.get(path) ?? '')}](${address}${path})\n`).join('')}`
   const index = [

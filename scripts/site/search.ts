@@ -1,14 +1,9 @@
 // How the search ranks pages. VitePress sends the functions of `miniSearch` to the browser as text, so they may use
 // nothing from outside themselves.
 
-/** The changelog and the steps of earlier releases would crowd out the pages about today's product. */
-export function isHistory(path: string): boolean {
-  return path === 'CHANGELOG.md' || path === 'docs/operations/earlier-releases.md'
-}
-
-/** Besides history, this leaves out the landing page, design notes, the licence and the deployment files. */
+/** This leaves out the landing page, the history of releases, design notes, the licence and the deployment files. */
 export function isSearched(path: string): boolean {
-  return /^(docs\/|examples\/|api\/mandate|SECURITY)/.test(path) && !isHistory(path)
+  return /^(docs\/|examples\/|api\/mandate|SECURITY)/.test(path)
 }
 
 export const miniSearch = {

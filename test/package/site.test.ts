@@ -68,12 +68,11 @@ describe('the check of the built site', () => {
 
 describe('the pages of the site', () => {
   const pages = pagesOf({
-    'docs/README.md':
-      '# Manual\n## Start\n[A](a.md)\n## Operations\n[B](b.md#x), [old](operations/earlier-releases.md)\n',
+    'docs/README.md': '# Manual\n## Start\n[A](a.md)\n## Operations\n[B](b.md#x)\n',
     'docs/a.md':
       '# `run`: a program\n[code](../examples/cron/main.js) [yaml](../deploy/k8s) `[not](a.link)`\n',
     'docs/b.md': '# Guarantees\n<!-- snippet: x -->\n[note](../src/README.md#why) [gone](../gone.js)\n',
-    'docs/operations/earlier-releases.md': '# Earlier releases\n',
+    'CHANGELOG.md': '# Changelog\n',
     'examples/cron/README.md': '# Cron\n',
     'examples/cron/main.js': 'shop.cron()\n',
     'deploy/k8s/role.yaml': 'kind: Role\n',
@@ -101,11 +100,7 @@ describe('the pages of the site', () => {
     expect(sidebarsOf(pages)).toMatchObject({
       '/': [
         { text: 'Start', collapsed: false, items: [{ text: 'run', link: '/docs/a.md' }] },
-        {
-          text: 'Operations',
-          collapsed: true,
-          items: [{ text: 'Guarantees' }, { text: 'Earlier releases' }],
-        },
+        { text: 'Operations', collapsed: true, items: [{ text: 'Guarantees' }] },
       ],
       '/examples/': [{ items: [{ text: 'Cron' }] }],
     })
@@ -115,7 +110,7 @@ describe('the pages of the site', () => {
     const files = llmsFiles(pages, `${HOST}/m/`)
     expect(files.get('llms.txt')).toContain(`- [Guarantees](${HOST}/m/docs/b.md)\n\n## Examples`)
     expect(files.get('llms-full.txt')).toContain(`# Guarantees\n[note](${HOST}/m/src/index.md#why)`)
-    expect(files.get('llms-full.txt')).not.toContain('Earlier releases')
+    expect(files.get('llms-full.txt')).not.toContain('Changelog')
   })
 })
 
@@ -151,10 +146,11 @@ describe("this repository's site", () => {
     expect([...others]).toEqual(['playground/index.html'])
   })
 
-  it('has every page of the manual in the sidebar, and searches all but the earlier releases', () => {
+  it('has every page of the manual in the sidebar, and searches them but not the earlier releases', () => {
     const manual = [...pages.keys()].filter((path) => path.startsWith('docs/') && path !== 'docs/index.md')
     expect(manualOf(pages).flatMap(({ paths }) => paths)).toEqual(expect.arrayContaining(manual))
-    expect(manual.filter((path) => !isSearched(path))).toEqual(['docs/operations/earlier-releases.md'])
+    expect(manual.filter((path) => !isSearched(path))).toEqual([])
+    expect([pages.has('EARLIER-RELEASES.md'), isSearched('EARLIER-RELEASES.md')]).toEqual([true, false])
   })
 
   it.each(['raft', 'paxos', 'bully'])('links the page of %s to its stories', (engine) => {

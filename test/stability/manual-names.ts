@@ -11,7 +11,7 @@ export function readPages(): Pages {
   const paths: string[] = listFiles(join(root, 'docs'))
   return Object.fromEntries(
     paths
-      .filter((path) => path.endsWith('.md') && !path.endsWith('earlier-releases.md'))
+      .filter((path) => path.endsWith('.md'))
       .map((path) => [path, readFileSync(join(root, 'docs', path), 'utf8')]),
   )
 }
