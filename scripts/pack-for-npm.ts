@@ -1,5 +1,5 @@
 // `npm run pack:npm`: packs the build under the name in `config.publishedName` of package.json. On npm, `mandate` belongs
-// to an unrelated tool, so only this tarball has another name. See "The first publication" in CONTRIBUTING.md.
+// to an unrelated tool, so only this tarball has another name. See "The first publication" in RELEASING.md.
 import { execFileSync } from 'node:child_process'
 import {
   copyFileSync,

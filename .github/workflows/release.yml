@@ -40,7 +40,7 @@ jobs:
           node-version: '26'
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
-      - name: package.json has the name to publish under (see "The first publication" in CONTRIBUTING.md)
+      - name: package.json has the name to publish under (see "The first publication" in RELEASING.md)
         run: test -n "$(node -p 'require("./package.json").config?.publishedName ?? ""')"
       - run: .ci/run matrix
       - name: npm compares the package's repository with the publisher's

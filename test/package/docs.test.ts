@@ -97,8 +97,12 @@ describe('the pages', () => {
 
   it("print no command that would download npm's unrelated package `mandate`", () => {
     const downloads =
-      /\b(?:npx|bunx|dlx|(?:npm|pnpm|yarn|bun) (?:i|install|add))(?: (?:-y|--yes|-g|--global))* mandate(?!@npm:)\b/
+      /\b(?:npx|bunx|dlx|(?:npm|pnpm|yarn|bun) (?:i|install|add))(?: (?:-y|--yes|-g|--global|--))* mandate(?!@npm:)\b/
     expect(pagesOf(root).filter((page) => downloads.test(read(page)))).toEqual([])
+  })
+
+  it('print `npx --no` with the `--` that lets flags such as --version reach Mandate', () => {
+    expect(pagesOf(root).filter((page) => /\bnpx --no(?:-install)?\s+mandate\b/.test(read(page)))).toEqual([])
   })
 
   it('name only files that exist', () => {

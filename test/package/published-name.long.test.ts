@@ -14,9 +14,10 @@ import { packForNpm } from '../../scripts/pack-for-npm.ts'
 import { version } from '../../src/version.ts'
 
 const NAME = '@owner/mandate'
-const COMMAND = 'npx --no mandate run job --backend memory:// -- echo ran'
+const COMMAND = 'npx --no -- mandate run job --backend memory:// -- echo ran'
 const home = mkdtempSync(join(tmpdir(), 'mandate-published-'))
 const tarball = join(home, 'npm.tgz')
+const guide = readFileSync(join(root, 'RELEASING.md'), 'utf8')
 const requests: string[] = []
 
 /** It also has another `mandate`. Neither lists dependencies, because the projects find those of the checkout. */
@@ -58,7 +59,7 @@ function project(name: string) {
       .join('\n'),
   )
   requests.length = 0
-  const env = { PATH: process.env['PATH'], HOME: cwd }
+  const env = { PATH: process.env['PATH'], HOME: cwd, npm_config_prefix: join(cwd, 'global') }
   return async (line: string) => (await promisify(execFile)('sh', ['-c', line], { cwd, env })).stdout
 }
 
@@ -74,12 +75,12 @@ it('the package runs under its own name', async () => {
   const run = project('own')
   await run(`npm install ${NAME}`)
   expect(await run(programFor(NAME))).toBe('import true\n')
+  expect(await run('npx --no -- mandate --version')).toContain(version)
   expect(await run(COMMAND)).toBe('ran\n')
 })
 
 it('the printed commands install and upgrade it as `mandate`, and never ask for the other package', async () => {
   const run = project('alias')
-  const guide = readFileSync(join(root, 'CONTRIBUTING.md'), 'utf8')
   const lines = guide.match(/^npm (install|update) mandate\S*/gm) ?? []
   expect(lines).toHaveLength(3)
   for (const line of lines) await run(line.replace('OWNER', 'owner'))
@@ -88,9 +89,18 @@ it('the printed commands install and upgrade it as `mandate`, and never ask for 
   expect(new Set(requests)).toEqual(new Set([NAME, `${NAME}.tgz`]))
 })
 
+it('the printed commands install and upgrade it on a host, and never ask for the other package', async () => {
+  const run = project('host')
+  const lines = guide.match(/^npm (install|update) --global[^#]*/gm) ?? []
+  expect(lines).toHaveLength(2)
+  for (const line of lines) await run(line.replace('OWNER', 'owner'))
+  expect(await run('global/bin/mandate --version')).toContain(version)
+  expect(new Set(requests)).toEqual(new Set([NAME, `${NAME}.tgz`]))
+})
+
 it('`npx --no` downloads nothing in a project without the package', async () => {
   const run = project('empty')
-  await expect(run('npx --no mandate doctor')).rejects.toThrow('canceled')
+  await expect(run('npx --no -- mandate doctor')).rejects.toThrow('canceled')
   expect(requests).not.toContain('mandate.tgz')
 })
 
