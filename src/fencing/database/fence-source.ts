@@ -1,7 +1,6 @@
-/** Turns what a program gives the guard into fences, of which a list of locks has several. */
+/** Turns what a program gives a database's guard into fences, of which a list of locks has several. */
 import { invalidOption } from '../../input/invalid-option.ts'
-import { fenceOf, isKnownValid, type Fence, type FenceJson } from '../guard.ts'
-import { isRefusalFor } from './failures.ts'
+import { fenceOf, isKnownValid, isList, type Fence, type FenceJson } from '../guard.ts'
 
 type TokenHolder = Parameters<typeof fenceOf>[0]
 
@@ -15,19 +14,21 @@ export type FenceSource = TokenHolder | { readonly locks: readonly TokenHolder[]
  */
 export function fencesIn(source: FenceSource, toFence = fenceOf): readonly (Fence | FenceJson)[] {
   if (isFence(source)) return [source]
-  if (!isList(source)) return [toFence(source)]
+  if (!hasLocks(source)) return [toFence(source)]
   if (source.locks.length === 0) throw invalidOption('locks', 'an empty list', 'at least one lock')
   const fences = [...new Set(source.locks)].map((lock) => toFence(lock))
   return fences.sort((a, b) => (a.election < b.election ? -1 : 1))
 }
 
 /** The fence that an error is about: the one that it names, or else one that is no longer valid. */
-export function blamed(error: unknown, fences: readonly (Fence | FenceJson)[]): Fence | FenceJson {
-  const named = fences.find(({ election }) => isRefusalFor(error, election))
+export function blamed(
+  fences: readonly (Fence | FenceJson)[],
+  isNamed: (election: string) => boolean,
+): Fence | FenceJson {
+  const named = fences.find(({ election }) => isNamed(election))
   return named ?? fences.find((fence) => !isKnownValid(fence)) ?? fences[0]!
 }
 
 const isFence = (source: FenceSource): source is Fence | FenceJson => 'scope' in Object(source)
 
-const isList = (source: FenceSource): source is Extract<FenceSource, { locks: unknown }> =>
-  'locks' in Object(source) && !('token' in source)
+const hasLocks = (source: FenceSource): source is Extract<FenceSource, { locks: unknown }> => isList(source)
