@@ -20,7 +20,12 @@ const [held, free] = [
   { name: 'held', token: 5 },
   { name: 'free', token: 5 },
 ]
-const bids = [free, { name: 'new', token: 0 }].map((row) => ({ ...row, above: 5, exclusivity: 'time' }))
+const afterRelease = { ...free, unlessAny: ['place 0', 'place 1'] }
+const bids = [afterRelease, { name: 'new', token: 0 }].map((row) => ({
+  ...row,
+  above: 5,
+  exclusivity: 'time',
+}))
 const renewal = [json(['held', 'free', 'new']), 'a', 'session', EXPIRES_US, 10_000]
 
 /**
