@@ -1,11 +1,15 @@
-/** The recipes of docs/guides/fencing.md for writers without a ready-made guard. */
+/** The recipes of docs/guides/fencing.md that store the token in PostgreSQL. */
 import { execFile } from 'node:child_process'
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { delimiter, dirname, join, resolve } from 'node:path'
 import { promisify } from 'node:util'
+import { Pool } from 'pg'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { postgresGuard } from '../../../src/fencing/index.ts'
+import { createMandate } from '../../../src/index.ts'
 import { documentedCode } from '../../conformance/documented-example.ts'
+import { printedProgram, sellWithPause } from '../../support/fencing/paused-sale.ts'
 import { FORMER, freshTables, NEWER, testFenceRow } from '../fence-row.ts'
 import { PostgresServer } from '../postgres.ts'
 import { programOf, requiredServer } from '../required-server.ts'
@@ -23,6 +27,19 @@ beforeAll(async () => {
 afterAll(() => server.close())
 
 testFenceRow('postgres', () => server.url)
+
+it('with a table of its own, the guard refuses a holder that was paused after its read', async () => {
+  const pool = new Pool({ connectionString: server.url })
+  onTestFinished(() => pool.end())
+  await pool.query(`${postgresGuard().schema}; CREATE TABLE sales (seat text, price int)`)
+  const printed = documentedCode('guides/fencing', '### With another backend')
+
+  const refusal = await sellWithPause(({ backend, pause }) =>
+    printedProgram(printed, { createMandate, backend, pool, seat: '17', priceOf: pause }),
+  )
+  expect((await pool.query('SELECT seat FROM sales')).rows).toEqual([{ seat: '17' }])
+  expect(refusal).toMatchObject({ code: 'LEADERSHIP_LOST' })
+})
 
 /** Returns the options for a process that runs the script on fresh tables. */
 async function scriptOptions(invoices: string, env: NodeJS.ProcessEnv = {}) {

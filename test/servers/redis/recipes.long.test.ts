@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { redis } from '../../../src/backends/redis.ts'
 import { documentedCode, documentedExample } from '../../conformance/documented-example.ts'
+import { printedProgram, sellWithPause } from '../../support/fencing/paused-sale.ts'
 import { testRecipes } from '../recipes.ts'
 import { RedisServer } from '../redis.ts'
 import { testSwitch, type Recipe } from '../switch-recipes.ts'
@@ -9,6 +10,8 @@ const { withOldKey } = await documentedExample<{ withOldKey: Recipe<string> }>(
   'guides/replacing',
   '### From a Redis key',
 )
+
+const script = documentedCode('guides/fencing', '### Redis', 'lua')
 
 let server: RedisServer
 
@@ -37,7 +40,6 @@ it.each([
 ])(
   'the fencing script lets token $former write twice, and refuses it after $newer',
   async ({ former, newer }) => {
-    const script = documentedCode('guides/fencing', '### Redis', 'lua')
     const write = (token: bigint | undefined) =>
       server.operator.eval(script, 2, `{${former}}:fence`, `{${former}}:invoices`, String(token))
     await expect(write(undefined)).rejects.toThrow('invalid token')
@@ -46,3 +48,12 @@ it.each([
     expect(await write(newer)).toBe(4)
   },
 )
+
+it('with the fencing script, a holder that is paused after its read does not sell the seat a second time', async () => {
+  const printed = documentedCode('guides/fencing', '### Redis')
+  const refusal = await sellWithPause(({ shop, pause }) =>
+    printedProgram(printed, { shop, redis: server.operator, script, seat: '17', checkForFraud: pause }),
+  )
+  expect(await server.operator.get('{17}:sales')).toBe('1')
+  expect(refusal).toMatchObject({ message: expect.stringContaining('stale token') })
+})
