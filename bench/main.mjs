@@ -33,15 +33,18 @@ const PATIENCE = 3
 
 const all = Object.keys(benchmarks)
 const published = all.filter((name) => 'seconds' in benchmarks[name])
+/** The others publish only in bench/FIGURES.md. */
+const inManual = ['handover', 'faults', 'fencing', 'locks', 'jobs', 'triggers']
 const list = (names) => names.map((name) => `  ${name.padEnd(16)}${benchmarks[name].about}`).join('\n')
 const usage = `npm run bench -- [NAME...] [options]
 
-By default these run, and each writes its section of docs/performance.md:
+By default these run, and each writes its section of docs/performance.md or bench/FIGURES.md:
 ${list(published)}
 
 These studies run only by name, and have options of their own:
 ${list(all.filter((name) => !published.includes(name)))}
 
+  --manual        measures only what docs/performance.md shows or quotes
   --quick         a small trial run that writes nothing
   --only STORE    measures one store and writes nothing
   --previous      for locks, also measures the previous release, whose figures are only printed
@@ -86,7 +89,7 @@ const args = process.argv.slice(2)
 const firstOption = args.findIndex((arg) => arg.startsWith('-'))
 const named = firstOption === -1 ? args : args.slice(0, firstOption)
 const options = args.slice(named.length).filter((option) => option !== '--no-prepare')
-const names = named.length > 0 ? named : published
+const names = named.length > 0 ? named : options.includes('--manual') ? inManual : published
 for (const name of names) if (!all.includes(name)) fail(`There is no benchmark '${name}'.\n\n${usage}`)
 if (options.includes('--help') && names.every((name) => published.includes(name))) {
   console.log(usage)

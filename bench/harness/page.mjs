@@ -14,16 +14,23 @@ function splitAt(page, name) {
   return { before: page.slice(0, start), block: page.slice(start, to), after: page.slice(to) }
 }
 
+export const hasBlock = (page, name) => page.includes(`<!-- bench ${name} -->`)
+
 export function withBlock(page, name, text) {
   const { before, after } = splitAt(page, name)
   return `${before}\n\n${text}\n\n${after}`
 }
 
-/** Reads the table in a block back, in the form that `table` takes. */
-export function rowsOf(page, name) {
-  const lines = splitAt(page, name).block.matchAll(/^\| (.*) \|$/gm)
-  const [head, , ...rows] = Array.from(lines, ([, line]) => line.split(' | '))
-  return rows.map((cells) => Object.fromEntries(head.map((title, column) => [title, cells[column]])))
+/**
+ * Reads the tables in a block back, each in the form that `table` takes.
+ * @returns {Record<string, string>[][]}
+ */
+export function tablesOf(page, name) {
+  const tables = splitAt(page, name).block.match(/(?:^\| .* \|\n)+/gm) ?? []
+  return tables.map((text) => {
+    const [head, , ...rows] = Array.from(text.matchAll(/^\| (.*) \|$/gm), ([, line]) => line.split(' | '))
+    return rows.map((cells) => Object.fromEntries(head.map((title, column) => [title, cells[column]])))
+  })
 }
 
 /** The keys of the rows are the column headings. A measurement that failed is undefined, and has no row. */

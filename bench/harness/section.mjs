@@ -1,13 +1,19 @@
 // What the published benchmarks share: options, progress, failures, and the way into the docs.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fail, footer, load, readOptions } from './figures.mjs'
-import { withBlock, wrap } from './page.mjs'
-import { headlineOf, summaryOf } from './summary.mjs'
+import { headlineOf } from './headline.mjs'
+import { hasBlock, withBlock, wrap } from './page.mjs'
+import { quotedBlocks, verdictsOf } from './verdicts.ts'
+
+const MANUAL = 'docs/performance.md'
+const FURTHER = 'bench/FIGURES.md'
 
 const failures = new Set()
 const missing = new Set()
 const inRoot = (path) => new URL(`../../${path}`, import.meta.url)
 const read = (path) => readFileSync(inRoot(path), 'utf8')
+
+const pageOf = (block) => (hasBlock(read(MANUAL), block) ? MANUAL : FURTHER)
 
 export const progress = (text) => console.error(`${new Date().toTimeString().slice(0, 8)} ${text}`)
 
@@ -37,9 +43,10 @@ export async function attempt(what, measure) {
 }
 
 export function openSection(name, stores) {
-  const usage = `npm run bench -- ${name} [--quick] [--previous] [--only ${stores.join('|')}]`
-  const options = { quick: { type: 'boolean' }, previous: { type: 'boolean' }, only: { type: 'string' } }
-  const { quick, previous, only } = readOptions(options, usage)
+  const usage = `npm run bench -- ${name} [--manual] [--quick] [--previous] [--only ${stores.join('|')}]`
+  const flag = { type: 'boolean' }
+  const options = { manual: flag, quick: flag, previous: flag, only: { type: 'string' } }
+  const { manual, quick, previous, only } = readOptions(options, usage)
   if (only !== undefined && !stores.includes(only)) fail(usage)
   const loadBefore = load()
 
@@ -58,11 +65,22 @@ export function openSection(name, stores) {
     paragraphs.push(wrap(notes.join(' ')))
     const text = paragraphs.join('\n\n')
     console.log(`\n${text}\n`)
-    writeBlock('docs/performance.md', text, block)
-    writeBlock('docs/performance.md', summaryOf(read('docs/performance.md')), 'summary')
-    writeBlock('README.md', headlineOf(read('docs/performance.md')), 'headline')
+    writeBlock(pageOf(block), text, block)
+    writeBlock(MANUAL, verdictsOf(read(MANUAL) + read(FURTHER)), 'verdicts')
+    writeBlock('README.md', headlineOf(read(MANUAL)), 'headline')
   }
 
+  /** With `--manual`, only the blocks that the manual shows or quotes are measured. */
+  const isWanted = (block) => !manual || pageOf(block) === MANUAL || quotedBlocks.has(block)
+
   const publish = (...paragraphs) => publishIn(name, ...paragraphs)
-  return { quick, previous, stores: only === undefined ? stores : [only], publish, publishIn, writeFile }
+  return {
+    quick,
+    previous,
+    stores: only === undefined ? stores : [only],
+    isWanted,
+    publish,
+    publishIn,
+    writeFile,
+  }
 }

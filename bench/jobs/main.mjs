@@ -9,6 +9,7 @@ const section = openSection('jobs', ['postgres', 'redis', 'kubernetes'])
 const parts = { 'jobs queues': compareWithQueues, 'jobs replicas': measureFleetSizes }
 
 for (const [block, measure] of Object.entries(parts)) {
+  if (!section.isWanted(block)) continue
   const paragraphs = (await attempt(block, () => measure(section))) ?? []
   if (paragraphs.length > 0) section.publishIn(block, ...paragraphs)
 }

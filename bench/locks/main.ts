@@ -138,6 +138,7 @@ async function paragraphsFor(store: Store, server: Server): Promise<string[]> {
 }
 
 for (const store of section.stores as Store[]) {
+  if (!section.isWanted(`locks ${store}`)) continue
   progress(`locks on ${servers[store].title}`)
   await attempt(store, async () => {
     const server = await servers[store].start()

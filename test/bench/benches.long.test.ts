@@ -88,14 +88,17 @@ describe('npm run bench', () => {
   it(
     'goes on after a benchmark has failed, and writes nothing in a trial run',
     async () => {
-      const page = new URL('../../docs/performance.md', import.meta.url)
-      const before = readFileSync(page, 'utf8')
+      const pages = () =>
+        ['docs/performance.md', 'bench/FIGURES.md'].map((path) =>
+          readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8'),
+        )
+      const before = pages()
       // The first one fails, because jobs are not measured on Raft.
       const { code, stdout, stderr } = await run('jobs', 'handover', 'cost', '--quick', '--only', 'raft')
       expect(code, stderr).toBe(64)
       expect(stdout).toMatch(/^\| Raft \| Mandate \| 1 s( \| \*\*(lease|[\d.]+ m?s)\*\* [^|]+){3} \|$/m)
       expect(stdout).toMatch(/^\| grants per second, 256 at a time \| [1-9]/m)
-      expect(readFileSync(page, 'utf8')).toBe(before)
+      expect(pages()).toEqual(before)
     },
     2 * patienceMs,
   )
