@@ -27,7 +27,7 @@ groups:
         labels: { severity: critical }
         annotations:
           summary: The work of election {{ $labels.election }} does not stop on {{ $labels.replica }}
-          description: 'It keeps its successor out, or runs beside it after a forced handover or a cancellation. The remedy: {{ $labels.remedy }}'
+          description: 'It keeps its successor out, or was abandoned and runs beside it. The remedy: {{ $labels.remedy }}'
       - alert: MandateCrashLoop
         # In a rolling deploy, each of ten replicas may lead for almost a minute. The metric is then 1 for five minutes.
         expr: max by (namespace, job, election) (mandate_election_crash_looping) == 1

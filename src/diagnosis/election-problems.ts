@@ -120,11 +120,11 @@ export function failureProblem(failure: ElectionFailure, known: KnownWork, nowMs
       )
     case 'abandoned': {
       const work = failure.key === undefined ? 'work' : `the work of key '${failure.key}'`
-      const what = subject.kind === 'job' ? 'its run was abandoned' : 'its handover was forced'
+      const what = subject.kind === 'job' ? 'its run' : 'it'
       return problem(
         'has old work that still runs',
-        `has ${work} that still runs on ${replica}, although ${what} ${duration} ago`,
-        `Restart ${replica} to end it. Until then it may run beside its successor, even in the same process, and only fenced writes are safe from it.`,
+        `has ${work} that still runs on ${replica}, although ${what} was abandoned ${duration} ago`,
+        `Kill the process of ${replica}, because SIGTERM does not end such work. Until then it may run beside its successor, even in the same process, and only fenced writes are safe from it.`,
       )
     }
     case 'stuck': {
@@ -151,8 +151,8 @@ function wayOut({ replica, canForce, isCommand }: StuckLeader): string {
       ? 'force the handover, which kills the command with SIGKILL:'
       : `kill the command on ${replica}.`
   return canForce
-    ? `hand over while it still runs, and then restart ${replica} to end it:`
-    : `restart ${replica}.`
+    ? `hand over while it still runs, and then kill the process of ${replica} to end it:`
+    : `kill the process of ${replica}, because SIGTERM does not end such work.`
 }
 
 export function crashLoopProblem({ election, leaderships, replica }: CrashLoop): Problem {

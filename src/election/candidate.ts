@@ -194,6 +194,7 @@ export class Candidate<G extends Guarantee = 'linearizable'> implements Campaign
         onFailure: this.hooks.onFailure,
         stop,
         listener,
+        reportAbandoned: listener && ((ended) => listener.abandoned(ended)),
       })
     })
     return leading.catch((error: unknown) => {

@@ -1,12 +1,12 @@
-/** Reports the holds that still run after an operator has forced their release, until they end or the application stops. */
-import type { HeldLeadership } from '../election/leadership/leadership.ts'
+/** Reports the holds that were stuck or forced, and still run without their lock, until they end or the application stops. */
 import type { ElectionSettings } from '../election/options.ts'
-import { reportIfAbandoned } from '../election/reports/abandoned-work.ts'
+import { reportAbandoned } from '../election/reports/abandoned-work.ts'
 import { ReportBoard } from '../election/reports/report-board.ts'
+import { shownName } from '../redaction/shown-name.ts'
 
 export class AbandonedHolds {
   readonly #settings: ElectionSettings
-  /** By election. Only an operator's act adds one, so they are few. */
+  /** By election. Only work that was stuck or forced adds one, so they are few. */
   readonly #boards = new Map<string, ReportBoard>()
   #isClosed = false
 
@@ -14,11 +14,11 @@ export class AbandonedHolds {
     this.#settings = settings
   }
 
-  /** Call it when a turn has been released. `lock` is the name that may be shown. */
-  released({ electionName: name, runs }: HeldLeadership, lock: string): void {
-    if (this.#isClosed || runs.stop.kind !== 'forced') return
+  /** As `RunOptions.reportAbandoned`, for the lock that is stored as the election `name`. */
+  async report(name: string, lock: string, ended: Promise<unknown>): Promise<void> {
+    if (this.#isClosed) return
     const board = this.#boards.getOrInsertComputed(name, () => new ReportBoard({ ...this.#settings, name }))
-    reportIfAbandoned(board, runs, { lock, application: this.#settings.name })
+    await reportAbandoned(board, ended, { lock: shownName(lock), application: this.#settings.name })
   }
 
   /** Idempotent. Never rejects. */

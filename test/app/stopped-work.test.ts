@@ -270,7 +270,7 @@ describe('work that ignores its signal', () => {
         `'ada' asked to force a handover of ${kind} '${name}' of 'shop' (election '`,
       )
       expect(await problems()).toEqual([`${kind}: ${name} has old work that still runs`])
-      expect(prometheusText(workMetrics(await read()))).toMatch(/_work_stuck\{.*remedy="restart a"\} 1/)
+      expect(prometheusText(workMetrics(await read()))).toMatch(/_work_stuck\{.*remedy="kill a"\} 1/)
       finish.resolve()
       await fleet.pass(100)
       expect((await problems()).filter((problem) => problem.includes('old work'))).toEqual([])
@@ -303,7 +303,7 @@ describe('work that ignores its signal', () => {
     await press('Cancel run: sync')
     await fleet.pass(3 * MINUTE_MS)
     expect(await page()).toMatch(/earlier work still runs on a.*>succeeded</)
-    expect(await page('name=shop&job=sync')).toContain('Restart a to end it')
+    expect(await page('name=shop&job=sync')).toContain('Kill the process of a, because SIGTERM')
   })
 
   test('of a key stays a problem after a forced handover, and does not hold up close()', async () => {
@@ -401,7 +401,7 @@ describe('the abandoned run of a job', () => {
       const { fleet, problems, read, finish } = await abandoned(by)
       expect(await problems()).toEqual(OLD_WORK)
       expect(prometheusText(workMetrics(await read()))).toMatch(
-        /_work_stuck\{election="shop.job.report".*"restart a"/,
+        /_work_stuck\{election="shop.job.report".*"kill a"/,
       )
       finish.resolve()
       await fleet.pass(100)

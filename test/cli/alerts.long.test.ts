@@ -148,16 +148,15 @@ async function expectAlerts(
 }
 
 it('stuck work fires with its replica and the remedy', async () => {
-  const labels = { job: 'shop', election: 'outbox', replica: 'web-1', remedy: 'restart web-1' }
-  const name =
-    'mandate_election_work_stuck{job="shop",election="outbox",replica="web-1",remedy="restart web-1"}'
+  const labels = { job: 'shop', election: 'outbox', replica: 'web-1', remedy: 'kill web-1' }
+  const name = 'mandate_election_work_stuck{job="shop",election="outbox",replica="web-1",remedy="kill web-1"}'
   await expectAlerts({ [name]: '1x3' }, 'MandateWorkStuck', '2m', [
     {
       exp_labels: { ...labels, severity: 'critical' },
       exp_annotations: {
         summary: 'The work of election outbox does not stop on web-1',
         description:
-          'It keeps its successor out, or runs beside it after a forced handover or a cancellation. The remedy: restart web-1',
+          'It keeps its successor out, or was abandoned and runs beside it. The remedy: kill web-1',
       },
     },
   ])

@@ -34,7 +34,7 @@ export interface FailureReport extends WorkNames {
    * - `failing`: the work keeps failing.
    * - `unhealthy`: nobody leads, and the replica's health check fails.
    * - `loader`: the function that loads the keys of a spread keeps failing, or hangs.
-   * - `abandoned`: the work still runs after a forced handover, or after its job was cancelled.
+   * - `abandoned`: the work still runs without its lease, after it was stuck, or an operator has forced or cancelled it.
    */
   readonly kind: 'failing' | 'unhealthy' | 'loader' | 'abandoned'
   /** The candidate id of the replica. */
@@ -59,9 +59,9 @@ export function encodeFailureReport(
 
 export function encodeAbandonedWork(since: number, names: WorkNames): Metadata {
   const { key, lock, application, election } = names
-  const after = election === undefined ? 'a forced handover' : 'its run was abandoned'
+  const what = election === undefined ? 'it' : 'its run'
   return {
-    ...encodeFailureReport(`the work still runs after ${after}`, since, 'abandoned'),
+    ...encodeFailureReport(`the work still runs after ${what} was abandoned`, since, 'abandoned'),
     ...(election !== undefined && { [ELECTION]: election }),
     ...(key !== undefined && { [KEY]: nameInMetadata(key) }),
     ...(lock !== undefined && application !== undefined && lockMetadata('', { application, lock })),

@@ -4,11 +4,10 @@ import type { Clock, Timer } from '../../seams/clock.ts'
 import { linkSignals } from '../../waiting/abort.ts'
 import { pauseAtMost } from '../../waiting/pause.ts'
 import { createElection } from '../election.ts'
-import { reportIfAbandoned } from './abandoned-work.ts'
+import { reportAbandoned } from './abandoned-work.ts'
 import { encodeFailureReport, FAILURES_MIN } from './failure-report.ts'
 import type { HealthWatch } from '../health/health.ts'
 import type { WorkListener } from '../work/lead.ts'
-import type { RunGroup } from '../work/run-group.ts'
 import { ReportBoard } from './report-board.ts'
 import { publishReport, type Reporter } from './report-publisher.ts'
 import { STABLE_AFTER_MS } from '../work/work-retries.ts'
@@ -51,8 +50,8 @@ export class FailureReporter implements WorkListener {
       this.#recovery = this.#clock.setTimer(STABLE_AFTER_MS, () => this.#clear())
   }
 
-  released(runs: RunGroup): void {
-    reportIfAbandoned(this.#board, runs)
+  abandoned(ended: Promise<unknown>): Promise<void> {
+    return reportAbandoned(this.#board, ended)
   }
 
   succeeded(): void {
@@ -155,7 +154,7 @@ export class FailureReporter implements WorkListener {
         if (type !== 'vacant' || vacancy?.signal.aborted === false) continue
         const { signal: filled } = (vacancy = new AbortController())
         const settled = Promise.all([publishing, pauseAtMost(this.#clock, SETTLE_MS, filled)])
-        publishing = settled.then(() => publishReport(this.#reporter, report, filled))
+        publishing = settled.then(() => publishReport(this.#reporter, { read: report }, filled))
       }
     } catch {
       // The store refuses the election, which its candidate reports once it is healthy.

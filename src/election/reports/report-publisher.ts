@@ -19,10 +19,21 @@ export type Reporter = Pick<
   'name' | 'backend' | 'exclusivity' | 'leaseMs' | 'candidateId' | 'releaseOnExit' | 'advise'
 >
 
-/** Publishes the latest result of `report` until `over` aborts, and resolves when it is withdrawn. Never rejects. */
+export interface ReportSource {
+  read(): Metadata
+  /** Aborts when the report gains something that should not wait for the next review. */
+  nextAddition?(): AbortSignal
+  /** Hears what the store has, after each review. */
+  stored?(metadata: Metadata): void
+}
+
+export const isSameReport = (one: Metadata, other: Metadata): boolean =>
+  JSON.stringify(one) === JSON.stringify(other)
+
+/** Publishes the latest state of `report` until `over` aborts, and resolves when it is withdrawn. Never rejects. */
 export async function publishReport(
   reporter: Reporter,
-  report: () => Metadata,
+  report: ReportSource,
   over: AbortSignal,
   place = 1,
 ): Promise<void> {
@@ -38,7 +49,7 @@ export async function publishReport(
       if (place === 1 && (isMandateError(error, 'FORBIDDEN') || isMandateError(error, 'UNAUTHORIZED'))) {
         const missing = `permissions on the election '${failureElectionName(reporter.name)}'`
         const trouble =
-          'unhealthySince' in report() ? 'health check keeps failing' : 'work keeps failing or is stuck'
+          'unhealthySince' in report.read() ? 'health check keeps failing' : 'work keeps failing or is stuck'
         reporter.advise(
           `without ${missing}, \`mandate status\` cannot show that the ${trouble}: ${messageOf(error)}`,
         )
@@ -51,13 +62,13 @@ export async function publishReport(
 /** Resolves when `over` has aborted or the leadership has ended. The same id and lease share the main election's session. */
 async function leadSideElection(
   reporter: Reporter,
-  report: () => Metadata,
+  report: ReportSource,
   over: AbortSignal,
   place: number,
 ): Promise<void> {
   const { name, backend, exclusivity, leaseMs, candidateId, releaseOnExit } = reporter
   const { guarantee, proclaim } = backend.capabilities
-  let published = report()
+  let published = report.read()
   const election = createElection({
     name: failureElectionName(name, place),
     backend,
@@ -76,12 +87,15 @@ async function leadSideElection(
     const leadership = await election.campaign({ signal: over }).finally(() => campaigned.abort())
     const { signal, unlink } = linkSignals([over, leadership.signal])
     while (!signal.aborted) {
-      const metadata = report()
-      if (proclaim && JSON.stringify(metadata) !== JSON.stringify(published)) {
+      const woken = linkSignals([signal, report.nextAddition?.()])
+      const metadata = report.read()
+      if (proclaim && !isSameReport(metadata, published)) {
         const answer = await leadership.proclaim(metadata, { signal }).catch(() => 'unknown')
         if (answer === 'done') published = metadata
       }
-      await pauseAtMost(backend.env.clock, REVIEW_MS, signal)
+      report.stored?.(published)
+      await pauseAtMost(backend.env.clock, REVIEW_MS, woken.signal)
+      woken.unlink()
     }
     unlink()
   } finally {
@@ -94,7 +108,7 @@ async function leadSideElection(
 async function untilHidden(
   election: Pick<Election<Guarantee>, 'current'>,
   { backend, candidateId }: Reporter,
-  report: () => Metadata,
+  report: ReportSource,
   signal: AbortSignal,
 ): Promise<void> {
   for (;;) {
@@ -103,6 +117,6 @@ async function untilHidden(
     // The campaign reports an outage.
     const state = await election.current({ signal }).catch(() => undefined)
     const rival = state?.type === 'led' && state.leader.id !== candidateId ? state.leader : undefined
-    if (rival !== undefined && needsOwnPlace(report(), rival.metadata)) return
+    if (rival !== undefined && needsOwnPlace(report.read(), rival.metadata)) return
   }
 }

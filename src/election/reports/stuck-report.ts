@@ -15,7 +15,7 @@ const ASKED = 'mandate.stoppingSince'
 export interface StuckWork {
   /** When the work was told to stop, in ms since 1970 by its replica's clock. */
   readonly since: number
-  /** Whether the store can carry `mandate resign --force` to the leader. If not, its replica has to be restarted. */
+  /** Whether the store can carry `mandate resign --force` to the leader. If not, its replica has to be killed. */
   readonly canForce: boolean
   /** The key, if the work belongs to a spread. */
   readonly key?: string | undefined
