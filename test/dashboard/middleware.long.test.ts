@@ -87,6 +87,12 @@ const LOGINS: Record<string, (elsewhere: string) => Handler> = {
     () =>
     ({ headers }, response) =>
       headers['x-requested-with'] === undefined ? response.redirect('/login') : response.writeHead(403).end(),
+  'answers a script with 401, and redirects a visitor':
+    () =>
+    ({ headers }, response) =>
+      headers['x-requested-with'] === undefined ? response.redirect('/login') : response.writeHead(401).end(),
+  'sends its form with 401': () => (_, response) =>
+    html(Object.assign(response, { statusCode: 401 }), 'Log in', '<form action="/start"></form>'),
   'sends its form with 403': () => (_, response) =>
     html(Object.assign(response, { statusCode: 403 }), 'Log in', '<form action="/start"></form>'),
 }
@@ -246,7 +252,7 @@ function recipeAfter(comment: string): string | undefined {
   return new RegExp(`^// ${comment}.*\n([^]*?)\n(\n|\`{3})`, 'm').exec(manual)?.[1]
 }
 
-test("the manual's recipe for a bearer token admits a browser to the page alone, until its logout", async () => {
+test("the manual's recipe for a bearer token admits a browser to the page alone, while its token is valid", async () => {
   const { dashboard, isPaused } = await startShop()
   const urls: string[] = []
   const app = express()
@@ -273,8 +279,16 @@ test("the manual's recipe for a bearer token admits a browser to the page alone,
   const page = await open(origin + PATH, admin.context())
   await confirm(page, 'Pause: sync')
   await expect.poll(isPaused).toBe(true)
+
+  await shareToken('expired')
+  await titleOf(page).toMatch(/^Signed out/)
+  const polls = urls.length
+  await expect.poll(() => urls.slice(polls), { timeout: 60_000 }).toContain(PATH)
+  await titleOf(page).toMatch(/^Signed out/)
+  await shareToken('a.secret')
+  await titleOf(page).toMatch(/^All fine/)
   await shareToken('')
-  await titleOf(page).toBe('Unauthorized')
+  await titleOf(page).toMatch(/^Signed out/)
   expect(urls.join()).not.toContain('secret')
 })
 

@@ -7,8 +7,8 @@ const CHECK_MS = 250
 /** A tab in the background asks rarely, and browsers may delay its timers by a minute. */
 const TIMES = { visible: { pollMs: 2000, currentMs: 7000 }, hidden: { pollMs: 30_000, currentMs: 100_000 } }
 const BACK_OFF_MAX_MS = 30_000
-/** A proxy whose server is down suffers nothing from a request, and the page should return soon after that server. */
-const OUTAGE_BACK_OFF_MAX_MS = 5000
+/** The page should return soon after a server that was down, or after its token has been renewed in another tab. */
+const SHORT_BACK_OFF_MAX_MS = 5000
 /** A reload that has not helped is not repeated before this. */
 const RELOAD_PAUSE_MS = 60_000
 
@@ -85,7 +85,7 @@ export class LivePage {
     this.#failure = answer
     this.#failures++
     if (answer.is !== 'refusal') return
-    const maxMs = answer.status < 500 ? BACK_OFF_MAX_MS : OUTAGE_BACK_OFF_MAX_MS
+    const maxMs = answer.status === 401 || answer.status >= 500 ? SHORT_BACK_OFF_MAX_MS : BACK_OFF_MAX_MS
     const backOffMs = Math.min(maxMs, TIMES.visible.pollMs * 2 ** this.#failures)
     this.#quietUntilMs = Date.now() + Math.max(backOffMs, answer.retryAfterMs)
   }
@@ -99,6 +99,10 @@ export class LivePage {
     if (failure?.is === 'redirect') {
       const detail = `A proxy has answered with a redirect, to its error page or to a login. ${old} It keeps asking.`
       return showDoubt('No answer', detail, { offersReload: true })
+    }
+    if (failure?.is === 'refusal' && failure.status === 401) {
+      const detail = `Your login has ended. ${old} It comes back once you have signed in again, as in another tab.`
+      return showDoubt('Signed out', detail, { offersReload: true })
     }
     if (failure?.is === 'refusal') {
       const again = `It asks again in ${rough(this.#quietUntilMs - Date.now())}.`

@@ -63,12 +63,26 @@ export async function askPage(): Promise<PageAnswer> {
   const isOwnRefusal = request.getResponseHeader('mandate-refusal') !== null
   // An error page that a proxy has redirected to is no login.
   if (responseURL !== url && status < 500) return afterRedirect()
-  if (status === 401 || isOwnRefusal) return { is: 'signed-out' }
-  // Some logins send their form with 403, and some redirect only a visitor. Any other 403, as of a firewall, may soon be over.
-  if (status === 403 && (page?.querySelector('form') || (await isRedirected()))) return { is: 'signed-out' }
+  if (isOwnRefusal || (await leadsToLogin(request))) return { is: 'signed-out' }
   if (status < 400) return { is: 'silence' }
   const waitMs = retryAfterMs(request.getResponseHeader('retry-after'))
   return { is: 'refusal', status, retryAfterMs: status < 500 ? waitMs : Math.min(waitMs, OUTAGE_WAIT_MAX_MS) }
+}
+
+/**
+ * Whether a reload after this answer would show a login. An API that takes bearer tokens has none, and a firewall's 403
+ * may soon be over, so a reload would only replace the page with their error.
+ */
+async function leadsToLogin(request: XMLHttpRequest): Promise<boolean> {
+  const { status, responseXML: page } = request
+  if (status !== 401 && status !== 403) return false
+  // A command has a form for its token, and the browser has a dialog for these schemes.
+  const hasDialog = /\b(basic|digest|negotiate|ntlm)\b/i.test(
+    request.getResponseHeader('www-authenticate') ?? '',
+  )
+  if (status === 401 && ('authorization' in headers || hasDialog)) return true
+  // Some logins send their form with the refusal, and some redirect only a visitor.
+  return Boolean(page?.querySelector('form')) || isRedirected()
 }
 
 /** A command refuses a token with 401 and never redirects, and a reload would strand the tab on a proxy's error page. */
