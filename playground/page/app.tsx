@@ -50,7 +50,7 @@ export function App({ player, problem, onPlayer, onFile }: AppProps) {
           <Network player={player} />
         </aside>
         <div class="below">
-          <Legend />
+          <Legend isStory={chapter !== null} />
           <OpenRecording onFile={onFile} />
         </div>
       </main>
@@ -117,7 +117,7 @@ function Share({ player }: { readonly player: Player }) {
   )
 }
 
-function Legend() {
+function Legend({ isStory }: { readonly isStory: boolean }) {
   return (
     <section class="legend">
       <h2>What you see</h2>
@@ -139,7 +139,10 @@ function Legend() {
         <dd>On the time line, a write by a peer that no longer leads.</dd>
       </dl>
       <p>
-        A click on a link cuts it. A click on a message loses it. Space plays and stops, the arrow keys step.
+        Space plays and stops, and the arrow keys step.{' '}
+        {isStory
+          ? 'Once you leave the story, you can click on peers, links and messages.'
+          : 'A click on a link cuts it. To lose a message, stop the run, step until its dot appears, and click it.'}
       </p>
     </section>
   )

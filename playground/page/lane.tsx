@@ -1,4 +1,5 @@
 /** One engine: its ring, its state in words, and its time line. */
+import { useEffect, useState } from 'preact/hooks'
 import type { Lane } from '../run/history.ts'
 import type { Player } from '../run/player.ts'
 import { engineNames } from '../run/scenario.ts'
@@ -11,6 +12,8 @@ import { deedOf, loseMessage, press, toggleLink, type Tool } from './tools.tsx'
 const MESSAGES_SPEED_MAX = 0.6
 /** It grows in steps, because everything on it has to be drawn again then. */
 const TIME_LINE_MS = { least: 8000, step: 2000, most: 40_000 }
+
+const STORY_HINT = { text: 'Finish the story first, or start a run without one.', ms: 4000 }
 
 /** The claims that a slow clock breaks. */
 const OUTLASTED = new Set(['withdrawn-is-over', 'freed-after-loss', 'valid-is-held'])
@@ -33,12 +36,16 @@ export function LaneView({ lane, player, tool }: LaneProps) {
   const toMs = Math.max(least, step * Math.ceil(seenMs / step))
   const name = engineNames[run.engine]
   const { text, isAlarming } = narrate(lane)
+  const [hintsAtStory, hintAtStory] = useHint()
+  const explainClick = ({ target }: MouseEvent): void => {
+    if (tool === null && target instanceof Element && target.closest('.ring') !== null) hintAtStory()
+  }
   return (
-    <figure class="lane">
+    <figure class="lane" onClick={explainClick}>
       <figcaption>
         <b>{player.scenario.modes === undefined ? name : `${name}, ${run.mode} mode`}</b>
         <span class={isAlarming ? 'alarming' : ''} aria-live={currentSpeed <= 1 ? 'polite' : 'off'}>
-          {isAsked ? '' : text}
+          {hintsAtStory ? STORY_HINT.text : isAsked ? '' : text}
         </span>
       </figcaption>
       <Ring
@@ -82,6 +89,17 @@ export function LaneView({ lane, player, tool }: LaneProps) {
       <Sums lane={lane} nowMs={nowMs} />
     </figure>
   )
+}
+
+/** Returns whether the hint is on display, and a function that shows it for a while. */
+function useHint(): [isShown: boolean, show: () => void] {
+  const [isShown, setShown] = useState(false)
+  useEffect(() => {
+    if (!isShown) return
+    const timer = setTimeout(() => setShown(false), STORY_HINT.ms)
+    return () => clearTimeout(timer)
+  }, [isShown])
+  return [isShown, () => setShown(true)]
 }
 
 /** The results so far. */

@@ -25,16 +25,31 @@ test.each([
   ['another link', ['p2', 'p3'], '1,2'],
   ['the same link', ['p1', 'p3'], '0,2'],
   ['a peer', 'p2', '0,1 1,2'],
-] as const)('after a message was lost, a click on %s cuts no more than that', (_, clicked, cuts) => {
-  const player = new Player(createScenario(), 500)
+] as const)(
+  'a lost message is not shown as a cut, and a click on %s cuts no more than that',
+  (_, clicked, cuts) => {
+    const player = new Player(createScenario(), 500)
+    const run = () => player.lanes[0]!.run
+    player.change((scenario, atMs) =>
+      withDeed(scenario, atMs, { type: 'cut', ways: [['p1', 'p3']], forMs: 5 }),
+    )
+    expect(run().cuts()).toEqual([])
+    player.change((scenario, atMs) =>
+      typeof clicked === 'string'
+        ? withPeerToggled(scenario, atMs, run(), clicked)
+        : withLinkToggled(scenario, atMs, run(), clicked),
+    )
+    expect(run().isCut(0, 2)).toBe(true)
+    player.goTo(1000)
+    expect(run().cuts().join(' ')).toBe(cuts)
+  },
+)
+
+test('a long cut in one direction is shown, and a click mends it', () => {
+  const actions = [{ at: 100, type: 'cut', ways: [['p1', 'p3']], forMs: 3000 } as const]
+  const player = new Player(createScenario({ actions }), 500)
   const run = () => player.lanes[0]!.run
-  player.change((scenario, atMs) => withDeed(scenario, atMs, { type: 'cut', ways: [['p1', 'p3']], forMs: 5 }))
-  player.change((scenario, atMs) =>
-    typeof clicked === 'string'
-      ? withPeerToggled(scenario, atMs, run(), clicked)
-      : withLinkToggled(scenario, atMs, run(), clicked),
-  )
-  expect(run().isCut(0, 2)).toBe(true)
-  player.goTo(1000)
-  expect(run().cuts().join(' ')).toBe(cuts)
+  expect(run().cuts()).toEqual([[0, 2]])
+  player.change((scenario, atMs) => withLinkToggled(scenario, atMs, run(), ['p1', 'p3']))
+  expect(run().cuts()).toEqual([])
 })

@@ -1,6 +1,6 @@
 /** Cuts single links, and isolates single peers from all others. */
 import type { Run } from './run.ts'
-import { losesMessage, withCuts, type Scenario } from './scenario.ts'
+import { withCuts, type Scenario } from './scenario.ts'
 
 type Link = readonly [one: string, other: string]
 
@@ -29,7 +29,7 @@ export function withPeerToggled(scenario: Scenario, atMs: number, run: Run, id: 
     ? [staying, chosen.filter((other) => staying.includes(other))]
     : [[], [...chosen, id]]
   return withCuts(scenario, atMs, [
-    ...lastingCuts(scenario, atMs, run).filter((pair) => !pair.includes(id)),
+    ...cutLinks(run).filter((pair) => !pair.includes(id)),
     ...unreached.map((other) => [id, other] as const),
     ...named.map((one) => [one, '*'] as const),
   ])
@@ -37,18 +37,12 @@ export function withPeerToggled(scenario: Scenario, atMs: number, run: Run, id: 
 
 /** Cuts this link from `atMs` on, or mends it. */
 export function withLinkToggled(scenario: Scenario, atMs: number, run: Run, link: Link): Scenario {
-  const cuts = lastingCuts(scenario, atMs, run)
+  const cuts = cutLinks(run)
   const others = cuts.filter((pair) => !pair.every((id) => link.includes(id)))
   return withCuts(scenario, atMs, others.length < cuts.length ? others : [...cuts, link])
 }
 
-/** Leaves out the links that are cut only for a moment, to lose a message. */
-function lastingCuts({ plan }: Scenario, atMs: number, run: Run): Link[] {
+function cutLinks(run: Run): Link[] {
   const ids = run.peers().map((peer) => peer.id)
-  const losing = plan.actions.flatMap((one) =>
-    one.type === 'cut' && losesMessage(one) && one.at + (one.forMs ?? 0) > atMs ? one.ways : [],
-  )
-  const lasts = (from: number, to: number): boolean =>
-    run.isCut(from, to) && !losing.some(([a, b]) => a === ids[from] && b === ids[to])
-  return run.cuts().flatMap(([a, b]) => (lasts(a, b) || lasts(b, a) ? [[ids[a]!, ids[b]!] as const] : []))
+  return run.cuts().map(([one, other]) => [ids[one]!, ids[other]!])
 }

@@ -5,7 +5,7 @@ import type { RunEngine } from '../../simulator/plan/run-link.ts'
 import type { MessageFacts, PeerFacts, ResourceFacts } from '../view/facts.ts'
 import { describePacket, type Described } from './describe-message.ts'
 import { Resource, type Leader } from './resource.ts'
-import type { Scenario } from './scenario.ts'
+import { losesMessage, type Scenario } from './scenario.ts'
 import { createWorld, standingOf, tokenOf, type World } from './standing.ts'
 
 interface Flight {
@@ -35,6 +35,7 @@ export class Run {
   /** Violations of the simulator's claims. */
   readonly broken: { readonly claim: string; readonly message: string; readonly atMs: number }[] = []
   readonly #world: World
+  readonly #actions: Scenario['plan']['actions']
   readonly #leaders: Leader[] = []
   #flights: Flight[] = []
   /** When each process was killed, by its peer and the number of its start. */
@@ -54,6 +55,7 @@ export class Run {
     const candidates = plan.candidates.map((one) => ({ ...one, exclusivity: modes?.[at] ?? one.exclusivity }))
     const world = createWorld(this.engine, { ...plan, candidates })
     this.#world = world
+    this.#actions = plan.actions
     this.resource = new Resource(world, () => this.#leaders, isGuarded)
     world.network.watch = ({ from, to, letters, arrivesAt }: Sending<unknown>) => {
       const { now } = world.scheduler
@@ -197,13 +199,23 @@ export class Run {
     return this.#world.network.isCut(from, to)
   }
 
-  /** Links that are cut in at least one direction. */
+  /** Whether this way is cut, and not only for a moment to lose a message. */
+  #staysCut(from: number, to: number): boolean {
+    if (!this.isCut(from, to)) return false
+    const way = [from, to].map((place) => this.#world.machines[place]?.id).join()
+    return !this.#actions.some((action) => {
+      if (action.type !== 'cut' || !losesMessage(action) || action.ways.join() !== way) return false
+      return action.at <= this.now && this.now < action.at + (action.forMs ?? 0)
+    })
+  }
+
+  /** Links that are cut in at least one direction. A lost message does not count. */
   cuts(): [one: number, other: number][] {
     const { length } = this.#world.machines
     const pairs: [number, number][] = []
     for (let one = 0; one < length; one++)
       for (let other = one + 1; other < length; other++)
-        if (this.isCut(one, other) || this.isCut(other, one)) pairs.push([one, other])
+        if (this.#staysCut(one, other) || this.#staysCut(other, one)) pairs.push([one, other])
     return pairs
   }
 

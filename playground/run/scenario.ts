@@ -89,9 +89,12 @@ export function withoutFuture({ plan, finding: _, ...scenario }: Scenario, atMs:
   return { ...scenario, plan: { ...plan, actions, healAtMs, simulatedMs: NEVER_MS } }
 }
 
-/** A brief cut in one direction only loses the message that was clicked. */
+/** Longer than a message takes on the slowest network that the page offers. */
+const FLIGHT_MAX_MS = 250
+
+/** A brief cut in one direction only loses the message that was clicked. A simulator's run also has longer ones. */
 export function losesMessage({ ways, forMs }: Extract<CoreAction, { type: 'cut' }>): boolean {
-  return ways.length === 1 && forMs !== null
+  return ways.length === 1 && forMs !== null && forMs <= FLIGHT_MAX_MS
 }
 
 export function withDeed({ plan, ...scenario }: Scenario, atMs: number, deed: Deed): Scenario {
