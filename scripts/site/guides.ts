@@ -4,6 +4,7 @@ import { titleOf } from './markdown.ts'
 import type { Pages } from './pages.ts'
 
 const APPLICATION = 'api/mandate/application.md'
+const ERRORS = 'docs/reference/errors.md'
 
 /** The entry points that each page of the manual explains. A backend's page is found by its name instead. */
 const OF_MODULES = {
@@ -38,8 +39,25 @@ const OF_MEMBERS = {
   'reference/api.md#await-using': 'asyncDispose',
 }
 
+/** The same for the types of `mandate/app` to which those members lead. */
+const OF_TYPES = {
+  'reference/api.md#createmandate': 'MandateOptions',
+  'reference/jobs.md#options': 'CronOptions JobOptions',
+  'reference/jobs.md#triggers': 'TriggerOptions',
+  'guides/leader-work.md': 'LoopOptions',
+  'guides/spread.md': 'SpreadWorkOptions',
+  'reference/locks.md#options': 'LockOptions LockListOptions',
+  'reference/locks.md#the-lock': 'Lock ReleasableLock',
+  'reference/locks.md#lists': 'LockList ReleasableLockList',
+}
+
 /** The heading of a method, or the anchor and the name of a property in its table. */
 const MEMBER = /^### \W*(\w+).*$|^<a id="property-\w+"><\/a> `(\w+)`$/gm
+const TYPE = /^### (\w+) \{.*$/gm
+/** TypeDoc prints such a type as code, in which nothing is a link. */
+const DERIVED_TYPE = /^type \w+ = Omit<(\w+), .*\n```$/gm
+/** The first paragraph under "Throws". */
+const THROWS = /(?<=^#+ Throws\n\n)(?:.+\n)+/gm
 /** A docstring names a page by its path, as code or as plain text. */
 const CITED_PAGE = /`?\b(docs\/[\w/-]+\.md)`?/g
 
@@ -47,12 +65,22 @@ function guideIn(guides: Readonly<Record<string, string>>, name: string): string
   return Object.keys(guides).find((guide) => guides[guide]?.split(' ').includes(name))
 }
 
+/** Gives each clause a line of its own, and links each error code to its explanation. */
+function withLinkedErrors(paragraph: string, errorsPage: string, href: string): string {
+  return paragraph
+    .replaceAll(/(?<=;)\s(?=\S)|(?<=\.)\s(?=[A-Z])/g, '<br>\n')
+    .replaceAll(/`?\b([A-Z][A-Z_]{3,})\b`?/g, (found, code: string) =>
+      errorsPage.includes(`\n### ${code}\n`) ? `[\`${code}\`](${href}#${code.toLowerCase()})` : found,
+    )
+}
+
 /** @throws if an entry point or a member of the application has no guide */
 export function withGuides(api: Pages, manual: Pages): Pages {
   const linked = api.entries().map(([path, page]) => {
+    const hrefOf = (target: string): string => posix.relative(posix.dirname(path), target)
     const linkTo = (target: string): string => {
       const title = titleOf(manual.get(target.replace(/#.*/, '')) ?? '').replace(/: .*/, '')
-      return `[${title}](${posix.relative(posix.dirname(path), target)})`
+      return `[${title}](${hrefOf(target)})`
     }
     const pointer = (name: string, guide: string | undefined): string => {
       if (guide === undefined) throw new Error(`${name} needs a guide in scripts/site/guides.ts`)
@@ -65,6 +93,18 @@ export function withGuides(api: Pages, manual: Pages): Pages {
     const text = page
       .replaceAll(CITED_PAGE, (_, cited: string) => linkTo(cited))
       .replace(/^# .*/m, (title) => title + pointer(module, guide))
+      .replaceAll(THROWS, (paragraph) =>
+        withLinkedErrors(paragraph, manual.get(ERRORS) ?? '', hrefOf(ERRORS)),
+      )
+      .replaceAll(DERIVED_TYPE, (code, whole: string) =>
+        page.includes(`\n### ${whole} {`)
+          ? `${code}\n\nIts members are described under [\`${whole}\`](#${whole.toLowerCase()}).`
+          : code,
+      )
+      .replaceAll(TYPE, (heading, name: string) => {
+        const ofType = guideIn(OF_TYPES, name)
+        return ofType === undefined ? heading : heading + pointer(name, ofType)
+      })
     if (path !== APPLICATION) return [path, text] as const
     const withPointer = (found: string, method?: string, property?: string): string => {
       const name = method ?? property ?? ''

@@ -22,9 +22,9 @@ export const miniSearch = {
           ...inner.flatMap((part) => part.split('_')),
         ]
       }),
-    /** A plural is also found by its singular. */
+    /** A plural is also found by its singular. The manual says "several" where many readers would type "multiple". */
     processTerm: (term: string): string[] => {
-      const word = term.toLowerCase()
+      const word = term.toLowerCase().replace(/^multiple$/, 'several')
       return /\w\w[^s]s$/.test(word) ? [word, word.slice(0, -1)] : [word]
     },
   },
@@ -32,15 +32,16 @@ export const miniSearch = {
     /** In a short word, one other letter makes another name, such as NestJS. */
     fuzzy: (term: string): number => (term.length > 6 ? 0.2 : 0),
     /**
-     * The section on an error code or a function comes first, and then a page about the term. The manual comes before
-     * generated pages.
+     * The section on an error code or a function comes first, and then a page or a guide's section about the term. The
+     * manual comes before generated pages.
      */
     boostDocument: (id: string, term: string, section?: { title: string; titles: string[] }): number => {
       if (/\/api\/mandate|#file-/.test(id)) return 0.25
       const name = /^(?:[A-Z_]{4,}|[a-z]+[A-Z]\w*)(?=(?:\(\))?$)/.exec(section?.title ?? '')?.[0]
       if (name?.toLowerCase() === term) return 8
-      if (section?.titles.length !== 0) return 1
-      return section.title.toLowerCase().replaceAll(/[.-]/g, '').includes(term) ? 4 : 1.5
+      const isAbout = section?.title.toLowerCase().replaceAll(/[.-]/g, '').includes(term) === true
+      if (section?.titles.length !== 0) return isAbout && id.includes('/guides/') ? 2.5 : 1
+      return isAbout ? 4 : 1.5
     },
   },
 }

@@ -126,6 +126,13 @@ describe('the search', () => {
     expect(options.tokenize('BACKEND_UNAVAILABLE')).toEqual(['BACKEND_UNAVAILABLE'])
   })
 
+  it('takes "multiple" for "several", and prefers the section of a guide that has the word in its heading', () => {
+    expect(options.processTerm('Multiple')).toEqual(['several'])
+    const boostOf = (title: string) =>
+      searchOptions.boostDocument('/docs/guides/locks', 'several', { title, titles: ['Locks'] })
+    expect(boostOf('Take several locks')).toBeGreaterThan(boostOf('Limit a hold'))
+  })
+
   it.each(['TIMEOUT', 'createMandate'])('puts the section on %s before a page about that word', (name) => {
     const boostOf = (title: string, titles: string[]) =>
       searchOptions.boostDocument('/docs/a', name.toLowerCase(), { title, titles })
@@ -174,6 +181,20 @@ describe("this repository's site", () => {
     expect(linked('### lock() {#lock}\n')).toContain('[Distributed locks](../../docs/guides/locks.md)')
     expect(linked('See `docs/reference/errors.md`.')).toBe('See [Errors](../../docs/reference/errors.md).')
     expect(() => linked('### unheardOf() {#unheardof}\n')).toThrow('unheardOf needs a guide')
+  })
+
+  it('leads from the options of a lock to the manual, and from an error code to its explanation', () => {
+    const path = 'api/mandate/app.md'
+    const linked = (page: string) => withGuides(new Map([[path, page]]), pages).get(path)
+    const options = linked(
+      '\n### LockOptions {#lockoptions}\n\n```ts\ntype LockListOptions = Omit<LockOptions, "exactName">;\n```\n',
+    )
+    expect(options).toContain('(../../docs/reference/locks.md#options)')
+    expect(options).toContain('[`LockOptions`](#lockoptions)')
+    const link = (code: string) => `[\`${code}\`](../../docs/reference/errors.md#${code.toLowerCase()})`
+    expect(linked('#### Throws\n\nits error; CLOSED at COMMIT. Before the work: TIMEOUT\n')).toBe(
+      `#### Throws\n\nits error;<br>\n${link('CLOSED')} at COMMIT.<br>\nBefore the work: ${link('TIMEOUT')}\n`,
+    )
   })
 
   it('fills in every figure of the landing page', () => {
