@@ -38,6 +38,17 @@ describe('timers that are faked after the application exists', () => {
     expect(work).toHaveBeenCalledTimes(2)
   })
 
+  it.for([0, 1, 2, 3, 4, 5])('leave no message behind if they come %i turns into a call', async (turns) => {
+    const shop = application()
+    shop.cron('report', '0 0 29 2 *', () => undefined)
+    await shop.trigger('report', { wait: true })
+    const locked = shop.lock('order', () => 'ran')
+    for (let turn = 0; turn < turns; turn++) await new Promise(setImmediate)
+    vi.useFakeTimers()
+    await shop.trigger('report', { wait: true })
+    expect(await locked).toBe('ran')
+  })
+
   it('take over its pending timers from the next call on', async () => {
     const shop = application()
     await using _held = await shop.acquireLock('order')

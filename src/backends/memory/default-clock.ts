@@ -1,17 +1,12 @@
 import type { Clock, Timer } from '../../seams/clock.ts'
 import { areTimersFake, presentTime, systemClock, type SystemTime } from '../../system/clock.ts'
 
-/**
- * The system's clock, which follows a test runner that fakes or restores the timers. Messages arrive even while they are
- * faked. They would otherwise wait for a faked `setImmediate`, and a test that awaits any call would hang.
- */
+/** The system's clock, which follows a test runner that fakes or restores the timers. */
 export function defaultClock(): Clock {
-  const clock = systemClock({ time: new FollowingTime() })
   return {
-    ...clock,
+    ...systemClock({ time: new FollowingTime() }),
     // Schedules follow the date that a test sets, although leases do not.
     wallMs: () => Date.now(),
-    afterPoll: (run) => (areTimersFake() ? inMicrotask(run) : clock.afterPoll(run)),
   }
 }
 
@@ -55,12 +50,19 @@ class FollowingTime implements SystemTime {
     if (this.#pending.delete(timeout)) this.#time.clearTimeout(timeout.handle)
   }
 
-  setImmediate(run: () => void): unknown {
-    return this.#followed().setImmediate(run)
+  /**
+   * Messages must not wait for a faked `setImmediate`, or a test that awaits any call would hang. A message takes two of
+   * these steps, and the timers may be faked in between, so each step checks for itself.
+   */
+  setImmediate(run: () => void): Timer {
+    if (areTimersFake()) return inMicrotask(run)
+    const time = this.#followed()
+    const handle = time.setImmediate(run)
+    return { cancel: () => time.clearImmediate(handle) }
   }
 
-  clearImmediate(handle: unknown): void {
-    this.#time.clearImmediate(handle)
+  clearImmediate(immediate: Timer): void {
+    immediate.cancel()
   }
 
   #arm(timeout: Timeout, delayMs: number): void {
