@@ -1,7 +1,7 @@
 /**
- * Chooses among the hosts of an instance of Postgres.js. A new copy of the instance would always begin with the first
- * host, and wait for a silent one for longer than we wait for a connection. So each copy gets a single host, and we
- * remember where the next attempt should begin.
+ * Chooses the host with which a copy of an instance of Postgres.js begins. Postgres.js passes a host that refuses or
+ * closes the connection, but it waits for a silent one for longer than we wait for a connection. A new copy would then
+ * begin with that host again, so we rotate its list.
  */
 import { fieldsOf } from '../../clients/foreign-data.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
@@ -16,33 +16,27 @@ export async function openCopy(
   sql: PostgresJs,
   { signal, connectMs }: { readonly signal: AbortSignal | undefined; readonly connectMs: number },
 ): Promise<PostgresJsClient> {
-  const addresses = addressesOf(sql)
   const first = firstHosts.get(sql) ?? 0
+  const skipHost = (): void => void firstHosts.set(sql, first + 1)
   const startMs = performance.now()
-  const errors: unknown[] = []
-  for (const offset of addresses.keys()) {
-    const index = (first + offset) % addresses.length
-    const skipHost = (): void => void firstHosts.set(sql, index + 1)
-    const client = new PostgresJsClient(create, sql, addresses[index]!)
-    try {
-      await settledOrAborted(client.connect(), signal)
-      firstHosts.set(sql, index)
-      return client.on('read-only', skipHost)
-    } catch (error) {
-      void client.end()
-      errors.push(error)
-      if (signal?.aborted !== true) continue
-      // An early abort means that the connection is no longer needed, which says nothing about the host.
-      if (performance.now() - startMs > connectMs / 2) skipHost()
-      throw error
-    }
+  const client = new PostgresJsClient(create, sql, hostsFrom(first, sql))
+  try {
+    await settledOrAborted(client.connect(), signal)
+    return client.on('read-only', skipHost)
+  } catch (error) {
+    void client.end()
+    // An early abort means that the connection is no longer needed, which says nothing about the host.
+    if (signal?.aborted === true && performance.now() - startMs > connectMs / 2) skipHost()
+    throw error
   }
-  // A server's own refusal, such as that of a password, says more than another host's failure to connect.
-  throw errors.find((error) => fieldsOf(error)['severity'] !== undefined) ?? errors[0]
 }
 
-function addressesOf(sql: PostgresJs): readonly object[] {
+function hostsFrom(first: number, sql: PostgresJs): object {
   const { host, port, path } = fieldsOf(Reflect.get(sql, 'options'))
-  if (path || !Array.isArray(host) || !Array.isArray(port) || host.length < 2) return [{}]
-  return host.map((name: unknown, index) => ({ host: [name], port: [port[index] ?? port[0]] }))
+  if (path || !Array.isArray(host) || !Array.isArray(port) || host.length < 2) return {}
+  const order = host.map((_, offset) => (first + offset) % host.length)
+  return {
+    host: order.map((index): unknown => host[index]),
+    port: order.map((index): unknown => port[index] ?? port[0]),
+  }
 }

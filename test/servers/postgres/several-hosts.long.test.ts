@@ -1,4 +1,4 @@
-/** Postgres.js with a list of hosts. The table of connections has a silent first host. */
+/** Postgres.js with a list of hosts. The table of connections has a first host that is silent or closes. */
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
@@ -28,8 +28,10 @@ describe.for([
     return createElection({ name: 'billing', backend, logger: false })
   }
 
-  it('passes hosts that refuse or are not the wanted kind, without a failure', async () => {
-    const hosts = [refusing, readOnly.address, primary.address]
+  it('passes hosts that refuse, close or are not the wanted kind, without a failure', async () => {
+    const closing = await FaultProxy.to(refusing)
+    onTestFinished(() => closing.close())
+    const hosts = [refusing, closing.address, readOnly.address, primary.address]
     const election = electionOn(hosts, { target_session_attrs: 'read-write' })
     expect((await election.campaign()).isValid()).toBe(true)
   })
