@@ -2,6 +2,8 @@
  * The object that the work of a list receives. Reading `signal` affects how the call ends (`hold.ts`), so logging the
  * object must not read it. The getters are therefore on the prototype, which loggers do not enumerate.
  */
+import { MandateError } from '../errors.ts'
+import { REDACTED } from '../input/invalid-option.ts'
 import { linkSignals } from '../waiting/abort.ts'
 import type { Lock, LockJson, LockList } from './api.ts'
 
@@ -17,6 +19,20 @@ export class HeldList implements LockList {
   constructor(locks: readonly Lock[]) {
     this.locks = Object.freeze(locks)
     Object.defineProperty(this, SIGNALS, { value: {} })
+  }
+
+  /**
+   * The type `LockList` has no token, but JavaScript would read undefined, and a fence made of that refuses no write.
+   * @throws INVALID_OPTIONS
+   */
+  get token(): never {
+    const expected = 'one of `list.locks`, because each name has its own token'
+    const details = { option: 'token', value: REDACTED, expected }
+    throw new MandateError(
+      'INVALID_OPTIONS',
+      `a list of locks has no token: read that of ${expected}`,
+      details,
+    )
   }
 
   get signal(): AbortSignal {

@@ -61,7 +61,7 @@ test.each<[string, number, () => unknown]>([
   expect(world.advice).toEqual(Array(count).fill(expect.stringMatching(/job 'report'.*Promise\.all/)))
 })
 
-test('run() hands an Observable to its caller', async () => {
+test('run() hands an Observable to its caller, with a warning', async () => {
   const world = testWorld()
   const { jobs } = world.start('a')
   const result = of(1)
@@ -72,4 +72,5 @@ test('run() hands an Observable to its caller', async () => {
     ),
   ).toBe(result)
   expect((await world.settle(jobs.last('report')))?.outcome).toBe('succeeded')
+  expect(world.advice).toEqual([expect.stringMatching(/job 'report'.*lastValueFrom/)])
 })

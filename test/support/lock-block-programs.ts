@@ -1,4 +1,4 @@
-/** How a block under `await using` ends after its lock was lost. */
+/** How a block under `await using` ends after its lock was lost, or after it was told to stop. */
 import { inspect } from 'node:util'
 import { expect } from 'vitest'
 import type { ReleasableLock } from '../../src/app/index.ts'
@@ -38,14 +38,58 @@ export const BLOCK_PROGRAMS: Programs = {
     expect(await errorOf(hang())).toMatchObject(INTERRUPTED)
   },
 
-  async 'a block that was told to stop, but has kept its lock, succeeds'({ replica }) {
+  async 'a block that ends at its signal is no success, although it has kept its lock or its list'({
+    replica,
+  }) {
     const { shop } = await replica()
-    const stop = async (): Promise<string> => {
-      await using lock = await shop.acquireLock('account', { timeoutMs: 50 })
-      await aborted(lock.signal)
-      return 'stopped'
+    const options = { timeoutMs: 50 }
+    for (const acquire of [
+      () => shop.acquireLock('a', options),
+      () => shop.acquireLock(['a', 'b'], options),
+    ]) {
+      const stop = async (): Promise<void> => {
+        await using held = await acquire()
+        await aborted(held.signal)
+        held.assertValid()
+      }
+      expect(await errorOf(stop())).toMatchObject({ ...INTERRUPTED, cause: { code: 'TIMEOUT' } })
     }
-    expect(await stop()).toBe('stopped')
+  },
+
+  async 'a block that was told to stop succeeds if it has not read its signal, or has released first'({
+    replica,
+  }) {
+    const [{ shop }, client] = [await replica(), new AbortController()]
+    await using payment = await shop.acquireLock('payment', { signal: client.signal })
+    await using report = await shop.acquireLock('report', { signal: client.signal })
+    const { signal } = report
+    await report.release()
+    client.abort()
+    expect([signal.aborted, payment.leaseSignal.aborted]).toEqual([true, false])
+  },
+
+  async 'a block that has seen its loss gets no second error, although it has read its signal'(stage) {
+    const call = block(stage, (lock, lose) => Promise.all([aborted(lock.signal), lose()]).then(lock.isValid))
+    expect(await call).toBe(false)
+  },
+
+  async 'a loop whose block throws at its signal during a deploy logs nothing'(stage) {
+    const [{ shop }, begun] = [await stage.replica(), Promise.withResolvers<void>()]
+    const ended = Promise.withResolvers<unknown>()
+    const relay = async (signal: AbortSignal): Promise<void> => {
+      await using lock = await shop.acquireLock('orders', { signal })
+      begun.resolve()
+      await request(lock.signal)
+    }
+    shop.loop('relay', ({ signal }) => {
+      const relaying = relay(signal)
+      ended.resolve(errorOf(relaying))
+      return relaying
+    })
+    await begun.promise
+    await shop.close()
+    expect(await ended.promise).toMatchObject(suppressing(INTERRUPTED))
+    expect(stage.failures.filter((error) => error instanceof SuppressedError)).toEqual([])
   },
 
   async 'a block that learns of its loss from assertValid() ends with that error'(stage) {

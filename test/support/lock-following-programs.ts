@@ -209,6 +209,44 @@ export const FOLLOWING_PROGRAMS: Programs = {
     expect(await ended.promise).toMatchObject([false, { code: 'CANCELLED' }])
   },
 
+  async 'a refresh of 300 ms finishes at a deploy, although its loop has long waited for the lock'(stage) {
+    const [{ shop, deploy }, other] = [await deployed(stage), await stage.replica()]
+    const held = await other.shop.acquireLock('export')
+    const { call, ended } = task(shop, stage, Promise.resolve(), 300)
+    shop.loop('relay', async () => {
+      const refreshing = call()
+      deploy()
+      await Promise.all([refreshing, stage.sleep(REQUEST_MS).then(held.release)])
+    })
+    expect(await ended).toBe('finished')
+  },
+
+  async 'an endless lock that is granted after its loop was abandoned stops at once'(stage) {
+    const [{ shop, deploy }, other] = [await deployed(stage), await stage.replica()]
+    const [inner, lease] = [endless(shop, stage), Promise.withResolvers<AbortSignal>()]
+    const held = await other.shop.acquireLock('import')
+    shop.loop('relay', ({ leaseSignal }) => (lease.resolve(leaseSignal), inner.call()), { drainMs: 200 })
+    const leaseSignal = await lease.promise
+    deploy()
+    await aborted(leaseSignal)
+    const delay = inner.delayAfter(leaseSignal)
+    await held.release()
+    expect(await delay).toBe('none')
+  },
+
+  async 'an endless lock that is granted after its stopped loop has ended stops after a lease'(stage) {
+    const [{ shop, deploy }, other] = [await deployed(stage), await stage.replica()]
+    const [inner, lease] = [endless(shop, stage), Promise.withResolvers<AbortSignal>()]
+    const held = await other.shop.acquireLock('import')
+    shop.loop('relay', ({ leaseSignal, lost }) => (lease.resolve(leaseSignal), void inner.call(), lost))
+    const leaseSignal = await lease.promise
+    deploy()
+    await aborted(leaseSignal)
+    const delay = inner.delayAfter(leaseSignal)
+    await held.release()
+    expect(await delay).toBe('a lease')
+  },
+
   // In the next two, the inner lock belongs to another replica, so that it does not lose its own lease.
   async 'a lock stops at once if the loop around it loses its lease'(stage) {
     const [outer, { shop }] = [await stage.replica(), await stage.replica()]

@@ -323,4 +323,21 @@ export const LOCK_PROGRAMS: Programs = {
       expect(text).not.toContain('hunter2')
     }
   },
+
+  async 'a lock and a list give their whole name only to a program that asks for it'({ replica }) {
+    const { shop } = await replica()
+    const name = 'import:https://ann:hunter2@feed.example/orders.csv'
+    const lines: string[] = []
+    const logger = pino({}, { write: (line) => void lines.push(line) })
+    await using list = await shop.acquireLock([name])
+    for (const held of [list, list.locks[0]!]) {
+      logger.info(held)
+      logger.info({ held })
+      const copy = Object.assign({}, held)
+      lines.push(inspect(copy, { depth: 9 }), JSON.stringify(copy))
+      lines.push(format('%o %j', held, held), inspect(held, { getters: true, showHidden: true }))
+    }
+    expect(lines.join()).not.toContain('hunter2')
+    expect(list.locks[0]!.name).toBe(name)
+  },
 }

@@ -36,6 +36,9 @@ export function isAbort(error: unknown, signal: AbortSignal): boolean {
   if (error === signal.reason || isMandateError(error, 'LEADERSHIP_LOST')) return true
   if (error instanceof WorkReturned) return true
   if (!isError(error)) return false
+  // A block under `await using` has thrown at its signal, and the disposer of its lock has then done so too.
+  if (error instanceof SuppressedError)
+    return isAbort(error.error, signal) && isAbort(error.suppressed, signal)
   return (
     error.name === 'AbortError' ||
     error.cause === signal.reason ||

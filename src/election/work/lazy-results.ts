@@ -3,7 +3,7 @@
 /** Names such a result, and says what to do instead. */
 export function lazyWorkIn(result: unknown): string | undefined {
   if (typeof result !== 'object' || result === null) return undefined
-  const tag: unknown = Reflect.get(result, Symbol.toStringTag)
+  const tag: unknown = memberOf(result, Symbol.toStringTag)
   if (tag === 'Generator' || tag === 'AsyncGenerator')
     return 'a generator, which does nothing until it is read. Read it with `for await` inside the work'
   if (isObservable(result))
@@ -15,6 +15,11 @@ export function lazyWorkIn(result: unknown): string | undefined {
 function isObservable(value: object): boolean {
   const { observable } = Symbol as { observable?: symbol }
   return [observable, '@@observable'].some(
-    (key) => key !== undefined && typeof Reflect.get(value, key) === 'function',
+    (key) => key !== undefined && typeof memberOf(value, key) === 'function',
   )
+}
+
+/** A Proxy may throw at an unknown key, as a validated configuration does, or answer every key, as a mock does. */
+function memberOf(value: object, key: PropertyKey): unknown {
+  return key in value ? Reflect.get(value, key) : undefined
 }
