@@ -48,6 +48,7 @@ ${list(all.filter((name) => !published.includes(name)))}
   --quick         a small trial run that writes nothing
   --only STORE    measures one store and writes nothing
   --previous      for locks, also measures the previous release, whose figures are only printed
+  --turns N       for locks, takes the median of N turns instead of three
   --prepare       installs the alternatives, without measuring
   --no-prepare    skips that step`
 

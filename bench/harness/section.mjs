@@ -43,11 +43,18 @@ export async function attempt(what, measure) {
 }
 
 export function openSection(name, stores) {
-  const usage = `npm run bench -- ${name} [--manual] [--quick] [--previous] [--only ${stores.join('|')}]`
+  const usage = `npm run bench -- ${name} [--manual] [--quick] [--previous] [--turns N] [--only ${stores.join('|')}]`
   const flag = { type: 'boolean' }
-  const options = { manual: flag, quick: flag, previous: flag, only: { type: 'string' } }
-  const { manual, quick, previous, only } = readOptions(options, usage)
+  const options = {
+    manual: flag,
+    quick: flag,
+    previous: flag,
+    turns: { type: 'string' },
+    only: { type: 'string' },
+  }
+  const { manual, quick, previous, turns, only } = readOptions(options, usage)
   if (only !== undefined && !stores.includes(only)) fail(usage)
+  if (turns !== undefined && !/^[1-9]\d*$/.test(turns)) fail(usage)
   const loadBefore = load()
 
   function writeFile(path, text) {
@@ -77,6 +84,7 @@ export function openSection(name, stores) {
   return {
     quick,
     previous,
+    turns: turns === undefined ? undefined : Number(turns),
     stores: only === undefined ? stores : [only],
     isWanted,
     publish,

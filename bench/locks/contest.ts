@@ -31,6 +31,8 @@ export const REPLICAS = { processes: PROCESSES, callers: 3, areReplicas: true } 
 export const HOT: Scenario = { processes: PROCESSES, callers: 8, workMs: 1, hotNames: 1 }
 export const HOT_AND_FENCED: Scenario = { ...HOT, isFenced: true }
 export const HOT_AND_LONG: Scenario = { ...HOT, callers: 2, workMs: 50 }
+/** A lock is rarely held when it is asked for, but another process has usually just released it. */
+export const SHARED = { ...HOT, callers: 1, hotNames: 100 } satisfies Scenario
 export const FREE_LIST = { ...ONE, listOf: 5 } satisfies Scenario
 export const TRANSFERS: Scenario = { ...HOT, callers: 2, listOf: 2, hotNames: 10 }
 

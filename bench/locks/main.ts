@@ -18,6 +18,7 @@ import {
   ONE,
   PROCESSES,
   REPLICAS,
+  SHARED,
   TRANSFERS,
   turn,
   type Fleet,
@@ -27,7 +28,8 @@ import { servers, type Server, type Store } from './servers.ts'
 import { comparison, publishedTables, rateText, type Row } from './tables.ts'
 
 const section = openSection('locks', Object.keys(contenders))
-const pace = section.quick ? { rounds: 1, turnMs: 200 } : { rounds: 3, turnMs: 500 }
+const pace = { rounds: section.turns ?? (section.quick ? 1 : 3), turnMs: section.quick ? 200 : 500 }
+const fewRounds = Math.ceil(pace.rounds / 3)
 const { turnMs } = pace
 const previous = section.previous ? await built(previousVersion) : undefined
 const DELAY_MS = 2
@@ -94,7 +96,7 @@ async function paragraphsFor(store: Store, server: Server): Promise<string[]> {
   const fleets = await Promise.all(
     names.map((contender) => startFleet({ store, contender, folder: checkout.folder })),
   )
-  // The previous release comes last, and takes part only in the contests that it is compared in.
+  // The previous release comes last.
   const all = previous
     ? [...fleets, await startFleet({ store, contender: 'Mandate', folder: previous.folder })]
     : fleets
@@ -103,7 +105,7 @@ async function paragraphsFor(store: Store, server: Server): Promise<string[]> {
   try {
     // V8 optimizes the code of every process first.
     for (const fleet of all) await turn(fleet, server.url, { processes: PROCESSES, callers: 8 }, 3 * turnMs)
-    const one = await contest(fleets, url, ONE, pace)
+    const one = await contest(all, url, ONE, pace)
     const requests: number[] = []
     for (const fleet of fleets) {
       distant.packets = 0
@@ -112,19 +114,20 @@ async function paragraphsFor(store: Store, server: Server): Promise<string[]> {
       requests.push(distant.packets / (calls + 2))
     }
     const many = await contest(all, url, MANY, pace)
-    const atWork = await contest(fleets, url, MANY_AT_WORK, pace)
+    const atWork = await contest(all, url, MANY_AT_WORK, pace)
     const random = await contest(all, url, AT_RANDOM, pace)
+    const shared = await contest(all, url, SHARED, pace)
     const hot = await contest(all, url, HOT, pace)
     const fenced = await contest(all, url, HOT_AND_FENCED, pace)
-    const long = await contest(all, url, HOT_AND_LONG, { rounds: 1, turnMs: 4 * turnMs })
-    const list = await contest(fleets, url, FREE_LIST, { ...pace, rounds: 1 })
-    const transfers = await contest(fleets, url, TRANSFERS, pace)
+    const long = await contest(all, url, HOT_AND_LONG, { rounds: fewRounds, turnMs: 4 * turnMs })
+    const list = await contest(all, url, FREE_LIST, { ...pace, rounds: fewRounds })
+    const transfers = await contest(all, url, TRANSFERS, pace)
     const large = store === 'postgres' ? [await withLargeTable(server, url, fleets[0]!)] : []
-    const near = await contest(fleets, server.url, ONE, pace)
+    const near = await contest(all, server.url, ONE, pace)
     // This comes last, because its connections stay open.
     const slow = store === 'postgres' ? [await withSlowCommits(server, url, fleets)] : []
 
-    const columns = { one, near, many, atWork, random, hot, fenced, long, list, transfers, requests }
+    const columns = { one, near, many, atWork, random, shared, hot, fenced, long, list, transfers, requests }
     const rowOf = (name: string, index: number): Row => {
       const cells = Object.entries(columns).map(([key, column]) => [key, column[index]])
       return { name, ...Object.fromEntries(cells) } as Row

@@ -1,6 +1,6 @@
 // The tables of one store: those that are published, and the comparison with the previous release.
 import { duration, integer, table } from '../harness/page.mjs'
-import { FREE_LIST, type Figures } from './contest.ts'
+import { FREE_LIST, SHARED, type Figures } from './contest.ts'
 
 type Contest =
   | 'one'
@@ -8,6 +8,7 @@ type Contest =
   | 'many'
   | 'atWork'
   | 'random'
+  | 'shared'
   | 'hot'
   | 'fenced'
   | 'long'
@@ -34,6 +35,7 @@ function textOf(value: number | undefined, figure: Figure): string {
 const FREE: Columns = {
   'a call, at random': ['random', 'callMs'],
   'until its work': ['random', 'waitMs'],
+  [`until its work, ${SHARED.hotNames} shared names`]: ['shared', 'waitMs'],
   '64 names': ['many', 'perSecond'],
   'CPU for each': ['many', 'cpuMs'],
   '64 names, 5 ms': ['atWork', 'perSecond'],
@@ -78,11 +80,13 @@ export function publishedTables(store: string, rows: readonly Row[]): string[] {
   ]
 }
 
-/** Each figure that the previous release has too, with its ratios to that one and to the best peer's. */
+/** Each figure, with its ratios to the previous release's and to the best peer's. */
 export function comparison(store: string, [ours, ...peers]: readonly Row[], previous: Row): string {
-  const lines = Object.entries({ ...FREE, ...HOT }).map(([head, [contest, figure]]) => {
-    const [now, before] = [ours![contest]![figure], previous[contest]?.[figure]]
-    if (before === undefined) return undefined
+  const columns = Object.entries({ free: FREE, hot: HOT, lists: LISTS }).flatMap(([kind, each]) =>
+    Object.entries(each).map(([head, column]) => [`${kind}: ${head}`, column] as const),
+  )
+  const lines = columns.map(([head, [contest, figure]]) => {
+    const [now, before] = [ours![contest]![figure], previous[contest]![figure]]
     // A peer without a fence is compared by its plain hot lock.
     const theirs = peers.map((peer) => (peer[contest] ?? peer.hot)![figure])
     const best = figure === 'perSecond' ? Math.max(...theirs) : Math.min(...theirs)
