@@ -1,6 +1,6 @@
 /** What the log calls a failed campaign or release. A lock goes by its name, because its election's hash tells nobody anything. */
 import type { Metadata } from './backend.ts'
-import { LOCK_NAME_KEY } from '../input/lock-election.ts'
+import { LOCK_NAME_KEY } from '../lock-contract/recognition.ts'
 import { spreadOfElection } from './spread-names.ts'
 
 export function campaignFor(election: string, metadata: Metadata): string {

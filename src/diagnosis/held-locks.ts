@@ -2,9 +2,9 @@
 import type { Backend, Guarantee } from '../contract/backend.ts'
 import type { ElectionReport } from '../contract/cluster-report.ts'
 import { reportedElection } from '../contract/failure-names.ts'
-import { lockIn } from '../contract/lock-names.ts'
+import { lockIn } from '../lock-contract/stored-names.ts'
 import { askedToStopAt, stuckWorkOf } from '../election/reports/stuck-report.ts'
-import { LOCK_INFIX } from '../input/lock-election.ts'
+import { LOCK_INFIX } from '../lock-contract/recognition.ts'
 import { requestTimeoutOf } from './reading.ts'
 import { reported } from './survey.ts'
 

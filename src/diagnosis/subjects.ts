@@ -1,5 +1,5 @@
 /** Operators know their work by the names in their program, so texts use these instead of the names of elections. */
-import { applicationOfLock } from '../contract/lock-names.ts'
+import { applicationOfLock } from '../lock-contract/stored-names.ts'
 import { spreadOfElection } from '../contract/spread-names.ts'
 import { formatName } from '../input/election-name.ts'
 import { jobElection } from '../jobs/format/names.ts'

@@ -5,7 +5,7 @@
  * of the second's work. Therefore the next holder needs a higher token if this one may know its own, and a holder that has
  * ended without reading its token can no longer get it.
  */
-import type { TokenLoan } from '../input/guarded-lock.ts'
+import type { TokenLoan } from '../lock-contract/guarded-lock.ts'
 
 export class HoldToken {
   readonly #token: bigint

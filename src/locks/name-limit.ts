@@ -6,7 +6,7 @@
  * stored format. A process remembers that list, so only its first use of a name costs any requests.
  */
 import type { Backend, Memo } from '../contract/backend.ts'
-import { lockNamesElection } from '../contract/lock-names.ts'
+import { lockNamesElection } from '../lock-contract/stored-names.ts'
 import { MEMO_STORED } from '../contract/memo.ts'
 import type { HeldLeadership } from '../election/leadership/leadership.ts'
 import { MandateError } from '../errors.ts'

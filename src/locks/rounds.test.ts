@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest'
 import { memory } from '../backends/memory.ts'
 import type { Backend, ObserveEvents, Session } from '../contract/backend.ts'
-import { HELD_BACK_KEY } from '../contract/lock-names.ts'
+import { HELD_BACK_KEY } from '../lock-contract/stored-names.ts'
 import { electionSettings } from '../election/options.ts'
 import { defineRecordStore } from '../runtime/record-store/define-record-store.ts'
 import { manualClock } from '../testing/manual-clock.ts'

@@ -1,7 +1,7 @@
 /** Lets a test name a leadership as the application does, instead of by the name under which it is stored. */
 import { isFailureElection } from '../contract/failure-names.ts'
-import { belongsToLocks, lockElectionName } from '../contract/lock-names.ts'
-import { isStoredAsLock } from '../input/lock-election.ts'
+import { belongsToLocks, lockElectionName } from '../lock-contract/stored-names.ts'
+import { isStoredAsLock } from '../lock-contract/recognition.ts'
 import { storedNameOf } from '../contract/members.ts'
 import { spreadOfElection } from '../contract/spread-names.ts'
 import { jobElection } from '../jobs/format/names.ts'

@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Page } from 'playwright-core'
 import { expect, test, vi } from 'vitest'
-import { lockElectionName } from '../../src/contract/lock-names.ts'
+import { lockElectionName } from '../../src/lock-contract/stored-names.ts'
 import { dashboardPage } from '../../src/dashboard/page/page.ts'
 import { createElection } from '../../src/index.ts'
 import { electionReport, overviewOf } from '../support/findings.ts'

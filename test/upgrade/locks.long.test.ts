@@ -1,6 +1,6 @@
 /** The locks of the checkout beside replicas of an earlier release. */
 import { beforeAll, it } from 'vitest'
-import { isStoredAsLock } from '../../src/input/lock-election.ts'
+import { isStoredAsLock } from '../../src/lock-contract/recognition.ts'
 import { Deployment, SLOWLY } from './deployment.ts'
 import { built, checkout, previousVersion, promisedVersions, type Build } from './releases.ts'
 import { storesOf, TEST_OPTIONS, type Store } from './stores.ts'

@@ -1,7 +1,7 @@
 /** Tests which queries follow the keys of several elections, depending on what the ACL token permits. */
 import { expect, it } from 'vitest'
 import type { ConsulApi } from '../../clients/consul/api.ts'
-import { lockElectionName } from '../../contract/lock-names.ts'
+import { lockElectionName } from '../../lock-contract/stored-names.ts'
 import { MandateError } from '../../errors.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'

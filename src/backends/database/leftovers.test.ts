@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
-import { lockElectionName } from '../../contract/lock-names.ts'
+import { lockElectionName } from '../../lock-contract/stored-names.ts'
 import { MandateError } from '../../errors.ts'
 import { isStandby } from './row-names.ts'
 

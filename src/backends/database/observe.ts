@@ -1,5 +1,5 @@
 import type { ObserveEvents } from '../../contract/backend.ts'
-import { isStoredAsLock } from '../../input/lock-election.ts'
+import { isStoredAsLock } from '../../lock-contract/recognition.ts'
 import { LeaderUpdates } from '../../runtime/leader-updates.ts'
 import type { NamedRow } from './election-table.ts'
 import type { DatabaseContext } from './context.ts'

@@ -4,7 +4,7 @@ import type { RequestFault } from '../../../test/support/database/model-process.
 import type { ServerKind } from '../../../test/support/database/model-server.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
 import { createMandate } from '../../app/index.ts'
-import { lockElectionName } from '../../contract/lock-names.ts'
+import { lockElectionName } from '../../lock-contract/stored-names.ts'
 import { pause } from '../../waiting/pause.ts'
 
 const ROW = lockElectionName('shop', 'x')

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Adapter, ModelProcess } from '../../../test/support/database/model-process.ts'
 import { LEASE_MS, scene } from '../../../test/support/database/scene.ts'
-import { isStoredAsLock } from '../../input/lock-election.ts'
+import { isStoredAsLock } from '../../lock-contract/recognition.ts'
 import { Locks } from '../../locks/locks.ts'
 import { BATCH_MAX } from './election-table.ts'
 import { isStandby, memoName, TOKEN_FLOOR } from './row-names.ts'

@@ -4,7 +4,7 @@
  * that has just led. Only the wait for a lease matters for safety, and `leases.ts` measures that.
  */
 import { otherExclusivity } from '../../contract/other-exclusivity.ts'
-import { isHeldAsLock } from '../../input/lock-election.ts'
+import { isHeldAsLock } from '../../lock-contract/recognition.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { backOffMs } from '../../waiting/back-off.ts'
 import type { DatabaseContext } from './context.ts'

@@ -1,7 +1,7 @@
 /** Tests a candidacy whose znode is deleted at an awkward moment. `test/servers/zookeeper` has tests with a real server. */
 import { describe, expect, it, vi } from 'vitest'
 import { ZooKeeperError } from '../../clients/zookeeper/error-codes.ts'
-import { lockElectionName } from '../../contract/lock-names.ts'
+import { lockElectionName } from '../../lock-contract/stored-names.ts'
 import type { Claim } from '../../runtime/session/store-driver.ts'
 import { manualClock } from '../../testing/manual-clock.ts'
 import { seededRandom } from '../../testing/seeded-random.ts'

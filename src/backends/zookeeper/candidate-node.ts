@@ -1,7 +1,7 @@
 /** The znode of one candidacy. Each call makes one attempt, and picks up whatever an earlier attempt left behind. */
 import { electionPath, ownPath } from '../../clients/zookeeper/layout.ts'
 import type { Metadata } from '../../contract/backend.ts'
-import { isStoredAsLock } from '../../input/lock-election.ts'
+import { isStoredAsLock } from '../../lock-contract/recognition.ts'
 import { isZooKeeperError, unlessRefused } from '../../clients/zookeeper/error-codes.ts'
 import { newGuid } from './dialects.ts'
 import type { ZooKeeperHost } from './host.ts'

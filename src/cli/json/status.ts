@@ -1,6 +1,6 @@
 /** The result of `mandate status --json`. */
 import { isUnlisted } from '../../contract/failure-names.ts'
-import { isStoredAsLock } from '../../input/lock-election.ts'
+import { isStoredAsLock } from '../../lock-contract/recognition.ts'
 import { stopTimeOf, type JudgedElection } from '../../diagnosis/election-problems.ts'
 import { foldSpreads, type SpreadReport } from '../../diagnosis/spread-reports.ts'
 import type { StatusFindings } from '../diagnosis/status-text.ts'

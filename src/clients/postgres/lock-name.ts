@@ -1,4 +1,4 @@
-import { LOCK_HASH_LENGTH, LOCK_INFIX } from '../../input/lock-election.ts'
+import { LOCK_HASH_LENGTH, LOCK_INFIX } from '../../lock-contract/recognition.ts'
 
 /** `isStoredAsLock()` in SQL. It may run for every row of a large table, where a regular expression would be slow. */
 export const storedAsLock = (name: string): string =>

@@ -4,7 +4,7 @@
  * because Raft queues every candidate, and a database makes all of them wait after a restart.
  */
 import type { Backend, Guarantee, LeaderRecord, Session } from '../../contract/backend.ts'
-import { isHeldBack } from '../../contract/lock-names.ts'
+import { isHeldBack } from '../../lock-contract/stored-names.ts'
 import { isMandateError, MandateError, messageOf } from '../../errors.ts'
 import type { Timer } from '../../seams/clock.ts'
 import { cancelled, linkSignals } from '../../waiting/abort.ts'

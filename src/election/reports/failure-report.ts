@@ -5,7 +5,7 @@
  * Like any election, it shows in `listElections()`, and uses up a token on `memory()`.
  */
 import type { Metadata } from '../../contract/backend.ts'
-import { lockIn, lockMetadata } from '../../contract/lock-names.ts'
+import { lockIn, lockMetadata } from '../../lock-contract/stored-names.ts'
 import { hideSecretsOfName, nameInMetadata } from '../../redaction/shown-name.ts'
 import { errorInMetadata, hideMetadataSecrets } from '../../redaction/stored-error.ts'
 

@@ -1,5 +1,5 @@
 /** Runs the real database driver in virtual time, on a server that loses data. A run is a function of its seed. */
-import { lockElectionName } from '../../../src/contract/lock-names.ts'
+import { lockElectionName } from '../../../src/lock-contract/stored-names.ts'
 import type { Election } from '../../../src/election/election.ts'
 import type { Lock } from '../../../src/locks/api.ts'
 import { Locks } from '../../../src/locks/locks.ts'

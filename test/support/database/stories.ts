@@ -1,5 +1,5 @@
 /** The stories of the trials. Each is short, because it is played once for each fault at each of its requests. */
-import { lockElectionName } from '../../../src/contract/lock-names.ts'
+import { lockElectionName } from '../../../src/lock-contract/stored-names.ts'
 import type { Stage } from './stage.ts'
 
 export interface Story {

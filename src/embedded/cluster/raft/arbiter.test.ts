@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { lockElectionName } from '../../../contract/lock-names.ts'
+import { lockElectionName } from '../../../lock-contract/stored-names.ts'
 import { apply, createRegistry, TOO_MANY_LOCKS } from '../../protocols/registry/registry.ts'
 import type { Command, SessionRequest } from '../../protocols/registry/types.ts'
 import { Arbiter } from './arbiter.ts'

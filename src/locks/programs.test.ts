@@ -1,8 +1,8 @@
 import { it } from 'vitest'
-import { pause } from '../../src/waiting/pause.ts'
-import { LOCK_PROGRAMS } from '../support/lock-programs.ts'
-import type { Stage } from '../support/lock-stage.ts'
-import { testFleet } from './fleet.ts'
+import { pause } from '../waiting/pause.ts'
+import { LOCK_PROGRAMS } from '../../test/support/lock-programs.ts'
+import type { Stage } from '../../test/support/lock-stage.ts'
+import { testFleet } from '../../test/app/fleet.ts'
 
 const STEP_MS = 50
 const LIMIT_MS = 120_000

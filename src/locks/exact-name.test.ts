@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest'
-import { createMandate } from '../../src/app/index.ts'
-import { createElection } from '../../src/election/election.ts'
-import { defineRecordStore } from '../../src/runtime/record-store/define-record-store.ts'
-import type { RecordStore } from '../../src/runtime/record-store/stored-records.ts'
-import { manualClock } from '../../src/testing/manual-clock.ts'
-import { pause } from '../../src/waiting/pause.ts'
+import { createMandate } from '../app/index.ts'
+import { createElection } from '../election/election.ts'
+import { defineRecordStore } from '../runtime/record-store/define-record-store.ts'
+import type { RecordStore } from '../runtime/record-store/stored-records.ts'
+import { manualClock } from '../testing/manual-clock.ts'
+import { pause } from '../waiting/pause.ts'
 
 it('tryLead() is skipped, and does not fail, while a lock of its process is still winning its election', async () => {
   const clock = manualClock()

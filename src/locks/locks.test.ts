@@ -1,17 +1,17 @@
 /** The contract of the lock calls, with the database driver in virtual time. */
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { describe, expect, it } from 'vitest'
-import type { Lock, Mandate } from '../../src/app/index.ts'
-import { lockTexts } from '../../src/cli/diagnosis/lock-texts.ts'
-import { lockElectionName } from '../../src/contract/lock-names.ts'
-import { createDashboard } from '../../src/dashboard/index.ts'
-import { StoreReader } from '../../src/diagnosis/store-reader.ts'
-import { createElection } from '../../src/election/election.ts'
-import { borrowFence, fenceOf } from '../../src/fencing/guard.ts'
-import type { TokenLoan } from '../../src/input/guarded-lock.ts'
-import type { Clock } from '../../src/seams/clock.ts'
-import { pause } from '../../src/waiting/pause.ts'
-import { testFleet } from './fleet.ts'
+import type { Lock, Mandate } from '../app/index.ts'
+import { lockTexts } from '../cli/diagnosis/lock-texts.ts'
+import { lockElectionName } from '../lock-contract/stored-names.ts'
+import { createDashboard } from '../dashboard/index.ts'
+import { StoreReader } from '../diagnosis/store-reader.ts'
+import { createElection } from '../election/election.ts'
+import { borrowFence, fenceOf } from '../fencing/guard.ts'
+import type { TokenLoan } from '../lock-contract/guarded-lock.ts'
+import type { Clock } from '../seams/clock.ts'
+import { pause } from '../waiting/pause.ts'
+import { testFleet } from '../../test/app/fleet.ts'
 
 const LEASE_MS = 10_000
 

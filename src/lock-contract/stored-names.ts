@@ -1,7 +1,8 @@
 /** The names under which locks are stored. They are a stored format. */
 import { hash } from 'node:crypto'
-import type { Metadata } from './capabilities.ts'
-import { isStoredAsLock, LOCK_HASH_LENGTH, LOCK_INFIX, LOCK_NAME_KEY } from '../input/lock-election.ts'
+import { isStoredAsLock, LOCK_HASH_LENGTH, LOCK_INFIX, LOCK_NAME_KEY } from './recognition.ts'
+
+type Metadata = Readonly<Record<string, string>>
 
 const NAMES_SUFFIX = `${LOCK_INFIX}names`
 

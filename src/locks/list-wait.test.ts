@@ -1,10 +1,10 @@
 /** How long a list waits behind busy names beside nested calls, and how long it holds up others, in virtual time. */
 import { describe, expect, it } from 'vitest'
-import { createMandate, type Mandate } from '../../src/app/index.ts'
-import { shuffled } from '../../src/seams/random.ts'
-import { seededRandom } from '../../src/testing/seeded-random.ts'
-import { testCluster } from '../../src/testing/index.ts'
-import { pause } from '../../src/waiting/pause.ts'
+import { createMandate, type Mandate } from '../app/index.ts'
+import { shuffled } from '../seams/random.ts'
+import { seededRandom } from '../testing/seeded-random.ts'
+import { testCluster } from '../testing/index.ts'
+import { pause } from '../waiting/pause.ts'
 
 type Take = (shop: Mandate, names: readonly string[], work?: () => unknown) => Promise<unknown>
 

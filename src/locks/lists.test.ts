@@ -1,12 +1,12 @@
 /** Calls with a list of names, with the database driver in virtual time. */
 import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
-import type { LockList, Mandate } from '../../src/app/index.ts'
-import { lockElectionName } from '../../src/contract/lock-names.ts'
-import { fenceOf } from '../../src/fencing/guard.ts'
-import { shuffled } from '../../src/seams/random.ts'
-import { pause } from '../../src/waiting/pause.ts'
-import { testFleet } from './fleet.ts'
+import type { LockList, Mandate } from '../app/index.ts'
+import { lockElectionName } from '../lock-contract/stored-names.ts'
+import { fenceOf } from '../fencing/guard.ts'
+import { shuffled } from '../seams/random.ts'
+import { pause } from '../waiting/pause.ts'
+import { testFleet } from '../../test/app/fleet.ts'
 
 const items = (count: number): string[] => Array.from({ length: count }, (_, index) => `item:${index}`)
 

@@ -3,8 +3,8 @@ import { ChildProcess } from 'node:child_process'
 import { Readable } from 'node:stream'
 import { of } from 'rxjs'
 import { expect, expectTypeOf, it } from 'vitest'
-import type { Lock, LockList, Mandate, ReleasableLock } from '../../src/app/index.ts'
-import { testFleet } from './fleet.ts'
+import type { Lock, LockList, Mandate, ReleasableLock } from '../app/index.ts'
+import { testFleet } from '../../test/app/fleet.ts'
 
 function* rows(): Generator<number> {
   yield 1
