@@ -231,11 +231,11 @@ describe('under --once-per', { concurrent: true }, () => {
     expect(run.events('started')).toHaveLength(2)
   })
 
-  test('a command that was stopped stays interrupted, although it exits with 0', async ({ stage }) => {
+  test('a command that was stopped is no success, although it exits with 0', async ({ stage }) => {
     const run = start(stage, ['--once-per', '10m'], ...obliging)
     await says(run, 'begun')
     run.kill('SIGTERM')
-    await run.ended
+    expect(await run.ended).toBe(1)
     expect(await outcomeOf(stage)).toBe('interrupted')
   })
 })
