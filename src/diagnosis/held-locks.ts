@@ -5,6 +5,7 @@ import { reportedElection } from '../contract/failure-names.ts'
 import { lockIn } from '../lock-contract/stored-names.ts'
 import { askedToStopAt, stuckWorkOf } from '../election/reports/stuck-report.ts'
 import { LOCK_INFIX } from '../lock-contract/recognition.ts'
+import { hideSecretsOfName } from '../redaction/shown-name.ts'
 import { requestTimeoutOf } from './reading.ts'
 import { reported } from './survey.ts'
 
@@ -42,7 +43,7 @@ export function heldLocksIn(elections: readonly ElectionReport[]): StatusLock[] 
     if (named === undefined) return []
     return {
       name: named.application,
-      lock: named.lock,
+      lock: hideSecretsOfName(named.lock),
       election,
       holder,
       token,

@@ -2,6 +2,7 @@
 import { messageOf, textOfError } from '../errors.ts'
 import { printable } from '../input/control-characters.ts'
 import { withoutFenceSql } from './failed-fence.ts'
+import { hidePasswordsOf } from './name-passwords.ts'
 import { reasonsOf } from './reasons.ts'
 import { redact, redactStart } from './redact.ts'
 import { statementIn } from './sql-statement.ts'
@@ -13,10 +14,11 @@ const CAUSED_BY = '; caused by: '
 /**
  * Returns the message and its causes without secrets, in at most `lengthMax` characters. The longest messages are
  * shortened first, so that a whole SQL statement cannot push out the reason behind it. `thrown` may be an earlier result.
+ * `key` is the key whose work has thrown, which the error may quote.
  */
-export function storedError(thrown: unknown, lengthMax = LENGTH_MAX): string {
+export function storedError(thrown: unknown, lengthMax = LENGTH_MAX, key = ''): string {
   const messages = messagesOf(thrown).flatMap((message) =>
-    redactStart(message, lengthMax, thrown).split(CAUSED_BY),
+    redactStart(hidePasswordsOf(key, message), lengthMax, thrown).split(CAUSED_BY),
   )
   return fitted(messages, lengthMax)
 }

@@ -13,6 +13,8 @@ const KEYS = [
   `https://feeds.example/orders?api_key=${SECRET}`,
   `{"feed":"orders","password":"${SECRET}"}`,
   `postgres://${'u'.repeat(80)}:${SECRET}@db/shop`,
+  `https://reader:2024,${SECRET}@feeds.example/orders`,
+  `feed:imaps://reader:abcd ${SECRET} efgh@imap.example/inbox`,
 ]
 /** A cut must not leave the beginning of the secret. */
 const LEAK = SECRET.slice(0, 5)
@@ -34,16 +36,16 @@ function setUp() {
 
 test.each(KEYS)('the failing key %s is stored and logged without its secret', async (key) => {
   const { fleet, shop, read, write } = setUp()
-  let sent: unknown
+  let given: string | undefined
   shop.spread('feeds', [key], (_, leadership) => {
-    sent = JSON.parse(JSON.stringify(leadership))
-    write(inspect(leadership))
+    given = leadership.key
+    write([inspect(leadership), JSON.stringify(leadership)])
     void leadership.lost.then(() => write((leadership.signal.reason as Error).message))
-    throw new Error('the feed is down')
+    throw new Error(`cannot fetch ${key}`)
   })
   await fleet.pass(MINUTE_MS)
   expect((await read()).problems).toMatchObject([{ description: expect.stringContaining('***') as unknown }])
-  expect(sent).toMatchObject({ key })
+  expect(given).toBe(key)
 })
 
 test.each(KEYS)('the key %s is stuck and then abandoned without its secret', async (key) => {
@@ -61,6 +63,18 @@ test.each(KEYS)('the key %s is stuck and then abandoned without its secret', asy
   const request = { election, token: BigInt(token), to: null, force: true }
   await fleet.settle(backend.requestHandover!(request, {}), MINUTE_MS)
   expect((await read()).failures).toMatchObject([{ kind: 'abandoned' }])
+})
+
+test.each(KEYS)('the lock %s is held, waited for and stuck without its secret', async (name) => {
+  const { fleet, shop, read, write } = setUp()
+  const hang = (lock: object): Promise<never> => (write(JSON.stringify(lock)), new Promise(() => undefined))
+  const stop = new AbortController()
+  void shop.lock(name, hang, { signal: stop.signal })
+  await fleet.pass(1000)
+  shop.lock(name, hang).catch(write)
+  stop.abort()
+  await fleet.pass(MINUTE_MS)
+  expect((await read()).locks).toMatchObject([{ isStuck: true }])
 })
 
 test('keys that differ only in their secrets run and count separately', async () => {

@@ -93,6 +93,7 @@ export function failureReportOf(leader: {
   const stored = 'unhealthySince' in metadata ? 'unhealthy' : 'failing'
   const { [`${stored}Since`]: since = '', [KIND]: kind, [KEY]: key, [ELECTION]: election, error } = metadata
   if (error === undefined || !/^\d{1,15}$/.test(since)) return undefined
+  const held = lockIn('', metadata)
   return {
     kind: isStoredAsFailing(kind) ? kind : stored,
     replica,
@@ -100,6 +101,6 @@ export function failureReportOf(leader: {
     since: Number(since),
     ...(key !== undefined && { key: hideSecretsOfName(key) }),
     ...(election !== undefined && { election }),
-    ...lockIn('', metadata),
+    ...(held && { ...held, lock: hideSecretsOfName(held.lock) }),
   }
 }
