@@ -35,6 +35,8 @@ export interface ElectionReport {
   readonly lastReason: string | null
   /** The leader that a Kubernetes Lease still names, although it has stopped renewing. */
   readonly deadLeader?: string
+  /** True if the leader may not work yet, because a database may have lost data. */
+  readonly isHeldBack?: boolean
 }
 
 export interface ClusterState {

@@ -1,7 +1,5 @@
 /** The problems of the store itself, and of the peers of an embedded cluster. */
 import type { ClusterState } from '../contract/cluster-report.ts'
-import type { DataLossWait } from '../contract/election-list.ts'
-import { roughDuration } from '../input/duration.ts'
 import { DOCTOR, type Problem } from './problems.ts'
 
 export function backendProblems(readFailure: string | null, cluster: ClusterState | null): Problem[] {
@@ -31,19 +29,6 @@ export function backendProblems(readFailure: string | null, cluster: ClusterStat
       return problem(headline, `Peer '${id}': ${reason ?? 'no answer'}`)
     }),
   ]
-}
-
-export function longWaitProblem({ leaseMs, leftMs, endsAt, candidateId }: DataLossWait): Problem {
-  const end = `${roughDuration(leftMs)}, until ${new Date(endsAt).toISOString()}`
-  const whose = candidateId === undefined ? 'another backend' : `the candidate '${candidateId}'`
-  return {
-    kind: 'backend',
-    headline: 'locks and new leaders are held back',
-    description: `The store holds back every lock and every new leader for another ${end}, because it may have lost data, and ${whose} has a lease of ${roughDuration(leaseMs)}`,
-    advice:
-      'The wait ends by itself, and a restart does not shorten it. To avoid the next one, give the work with that lease a backend with its own prefix.',
-    command: null,
-  }
 }
 
 /** Explains why a cluster with a quorum refuses new candidates, or returns undefined if it accepts them. */

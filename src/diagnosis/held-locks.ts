@@ -36,8 +36,9 @@ export interface StatusLock {
 
 /** The longest hold comes first. */
 export function heldLocksIn(elections: readonly ElectionReport[]): StatusLock[] {
-  const locks = elections.flatMap(({ name: election, state, leader, heldMs, waiting }) => {
-    if (leader === null || state !== 'led' || reportedElection(election) !== undefined) return []
+  const locks = elections.flatMap(({ name: election, state, leader, heldMs, waiting, isHeldBack }) => {
+    if (leader === null || state !== 'led' || isHeldBack === true || reportedElection(election) !== undefined)
+      return []
     const { id: holder, token, metadata } = leader
     const named = lockIn(election, metadata)
     if (named === undefined) return []

@@ -7,6 +7,7 @@ import { createElection } from '../election/election.ts'
 import { isMandateError } from '../errors.ts'
 import { listElection } from '../jobs/format/names.ts'
 import { readable } from '../redaction/error-text.ts'
+import { hasHeldBackWinner, isLong } from './lost-data.ts'
 import { requestTimeoutOf, silence } from './reading.ts'
 
 export interface Survey extends ReportedElections {
@@ -16,7 +17,9 @@ export interface Survey extends ReportedElections {
   readonly cluster: ClusterState | null
   readonly engine?: string
   readonly noQuorum?: string | undefined
-  /** Present while a database holds every winner back, and for longer than the backend's own lease in all. */
+  /** Present while a database holds every winner back, because it may have lost data. */
+  readonly wait?: DataLossWait | undefined
+  /** The same wait, if it is longer than the backend's own lease in all. */
   readonly longWait?: DataLossWait | undefined
   /** Why the store has given no answer. */
   readonly outage?: unknown
@@ -42,7 +45,7 @@ export async function surveyOf(
   const signal = AbortSignal.timeout(limitMs)
   try {
     const list = await backend.listElections?.({ election: name, signal })
-    if (list !== undefined) return { ...empty, ...reported(list), longWait: longWaitIn(list, backend) }
+    if (list !== undefined) return { ...empty, ...reported(list), ...waitIn(list, backend) }
     return name === undefined ? empty : { ...empty, ...(await singleElection(backend, name, signal)) }
   } catch (error) {
     if (
@@ -56,9 +59,8 @@ export async function surveyOf(
   }
 }
 
-/** Every failover is followed by a wait of the backend's lease, which its writer may have rounded up. That is no problem. */
-function longWaitIn({ wait }: ElectionList, { timing }: Backend<Guarantee>): DataLossWait | undefined {
-  return wait !== undefined && wait.leaseMs > timing.leaseMs + 1 ? wait : undefined
+function waitIn({ wait }: ElectionList, backend: Backend<Guarantee>): Pick<Survey, 'wait' | 'longWait'> {
+  return wait === undefined ? {} : { wait, longWait: isLong(wait, backend) ? wait : undefined }
 }
 
 /** Describes the innermost cause of an outage. */
@@ -79,9 +81,16 @@ export function bareReport(
   return { name, state, exclusivity, ...unknown }
 }
 
-export function reported({ elections, tokenScope, memos = [], hasMore }: ElectionList): ReportedElections {
-  const reports = elections.map(
-    ({ name, leader, exclusivity, heldMs, expiresInMs, waiting }): ElectionReport => ({
+export function reported({
+  elections,
+  tokenScope,
+  memos = [],
+  hasMore,
+  wait,
+}: ElectionList): ReportedElections {
+  const reports = elections.map((listing): ElectionReport => {
+    const { name, leader, exclusivity, heldMs, expiresInMs, waiting } = listing
+    return {
       name,
       state: leader === null ? 'vacant' : 'led',
       leader: leader && leaderJson({ ...leader, tokenScope }),
@@ -90,8 +99,9 @@ export function reported({ elections, tokenScope, memos = [], hasMore }: Electio
       expiresInMs,
       waiting: waiting.map((id) => ({ id, priority: 0 })),
       lastReason: null,
-    }),
-  )
+      ...(hasHeldBackWinner(listing, wait) && { isHeldBack: true }),
+    }
+  })
   return { elections: reports, memos, hasMore }
 }
 

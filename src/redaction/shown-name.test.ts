@@ -30,7 +30,8 @@ test.each([
 test('nothing that new URL() takes for a password is shown, also after a prefix', () => {
   const random = seededRandom(1)
   const pick = (choices: ArrayLike<string>): string => choices[Math.floor(random.next() * choices.length)]!
-  const signs = (): string => Array.from({ length: 3 }, () => pick(['', ...'a1 ,:@/\\?#"\'[%\t\nü'])).join('')
+  const signs = (): string =>
+    Array.from({ length: 3 }, () => pick(['', ...'a1 ,:@/\\?#"\'[%\t\nü'.split('')])).join('')
   let passwords = 0
   for (let round = 0; round < 5000; round++) {
     const start = pick(['https://', 'HTTP:', 'w\ts:\\', 'ftp:///', 'imaps://', 'x+y:/\n/'])

@@ -121,6 +121,7 @@ const election = {
   waiting: { id: true, priority: true },
   lastReason: true,
   deadLeader: true,
+  isHeldBack: true,
 } satisfies FieldsOf<ElectionReport>
 
 const cluster = {
@@ -202,6 +203,7 @@ export const commandFields = {
     locks: lock,
     failures: failure,
     problems: problem,
+    heldBackUntil: true,
   },
   leader: { at: true, election: true, key: true, leader: leader, replicas: true },
   observe: { at: true, type: true, election: true, leader: leader, reason: true },

@@ -25,6 +25,7 @@ export function statusJson(findings: StatusFindings) {
     locks: unlessEmpty(locks),
     failures: unlessEmpty(failures),
     problems,
+    heldBackUntil: contents.wait?.endsAt,
   }
 }
 
@@ -33,7 +34,7 @@ const unlessEmpty = <Entry>(list: readonly Entry[]) => (list.length > 0 ? list :
 function loopJson(election: JudgedElection) {
   const { name, loop, leader, health } = election
   if (loop === undefined) return []
-  const replica = election.state === 'led' ? leader?.id : undefined
+  const replica = election.state === 'led' && election.isHeldBack !== true ? leader?.id : undefined
   const stoppedAt = stopTimeOf(election) ?? null
   return [
     { name: loop.application, loop: loop.name, election: name, replica: replica ?? null, stoppedAt, health },

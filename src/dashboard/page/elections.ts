@@ -84,8 +84,9 @@ function electionTable(
   })
 }
 
-function stateOf({ state, loop, health }: JudgedElection): State {
+function stateOf({ state, loop, health, isHeldBack }: JudgedElection): State {
   if (isWrong(health)) return { tone: 'bad', text: health.cause === 'work' ? 'failing' : state }
+  if (isHeldBack === true) return { tone: 'quiet', text: 'held back' }
   return state === 'led'
     ? { tone: 'good', text: 'led' }
     : { tone: 'quiet', text: loop === undefined ? 'idle' : 'stopped' }

@@ -1,6 +1,7 @@
 /** The page is written on the server, and can be read without JavaScript. The script in browser/ keeps it up to date. */
 import { electionOfRuns } from '../../diagnosis/job-problems.ts'
 import type { JobReport } from '../../diagnosis/job-reports.ts'
+import { describeWait } from '../../diagnosis/lost-data.ts'
 import type { Problem } from '../../diagnosis/problems.ts'
 import { printable } from '../../input/control-characters.ts'
 import type { Answer } from '../answer.ts'
@@ -59,7 +60,7 @@ export function dashboardPage(overview: Overview, view: View): Answer {
     markup`<header><b>Mandate</b><div id="about"><p>${user(heading)} <span class="store">${user(store?.name ?? name ?? '')}</span></p>${probes === undefined ? '' : probesOf(probes)}</div>
 <button id="sign-out" hidden>Sign out</button></header>
 <p id="not-live">This page is from ${exactTime(at)}. Its script has not loaded, so it may be out of date.</p>
-<main id="dashboard" data-at="${at}" class="${ageClassOf(overview)}" data-age="${ageMs}" data-waited="${overview.waitedMs ?? 0}"><section data-key="verdict" class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>${problemList(listed, overview, view)}${lastKnownHint(overview)}</section>${content}</main>
+<main id="dashboard" data-at="${at}" class="${ageClassOf(overview)}" data-age="${ageMs}" data-waited="${overview.waitedMs ?? 0}"><section data-key="verdict" class="verdict ${tone}"><h1><strong>${judgement}</strong> <span>${user(detail)}</span></h1>${problemList(listed, overview, view)}${waitHint(overview)}${lastKnownHint(overview)}</section>${content}</main>
 <p id="notice" role="status"></p>${DIALOG}`,
   )
   return { status: 200, headers, contentType: HTML, body, mayCompress: true }
@@ -68,6 +69,11 @@ export function dashboardPage(overview: Overview, view: View): Answer {
 function ageClassOf({ staleMs, lastKnown }: Overview): string {
   if (staleMs !== undefined) return 'stale'
   return lastKnown === undefined ? '' : 'last-known'
+}
+
+function waitHint({ shortWait }: Overview): Markup {
+  if (shortWait === undefined) return markup``
+  return markup`<p class="hint" data-key="wait">${describeWait(shortWait)}.</p>`
 }
 
 function lastKnownHint({ lastKnown }: Overview): Markup {

@@ -1,4 +1,5 @@
 /** One line that says whether anything is wrong. It is also the title of the page. */
+import { endOfWait, HELD_BACK } from '../../diagnosis/lost-data.ts'
 import { counted, type Problem } from '../../diagnosis/problems.ts'
 import { PREFIX_HINT } from '../../diagnosis/reading.ts'
 import { formatName } from '../../input/election-name.ts'
@@ -36,7 +37,9 @@ function withProblems(problems: readonly Problem[]): Verdict {
 
 /** The application may be about to start, or may use its elections only as locks, so none of these is red. */
 function withoutProblems(overview: Overview): Verdict {
-  const { elections, jobs, spreads, isEmpty, hasMore } = overview
+  const { elections, jobs, spreads, emptyLists, shortWait, isEmpty, hasMore } = overview
+  if (shortWait !== undefined)
+    return { tone: 'quiet', judgement: 'Waiting', detail: `${HELD_BACK} until ${endOfWait(shortWait)}` }
   if (isEmpty) return { tone: 'quiet', judgement: 'Nothing is stored', detail: PREFIX_HINT }
   if (hasMore)
     return {
@@ -44,11 +47,10 @@ function withoutProblems(overview: Overview): Verdict {
       judgement: 'Partly read',
       detail: 'the store has too many elections to list them all',
     }
-  const contents = contentsOf(overview)
-  // A process that only shows the page lists nothing either, so this may still be the wrong store.
-  if (contents === '') return { tone: 'quiet', judgement: 'No problems', detail: 'no jobs, loops or spreads' }
+  // An application that only takes locks has an empty list, and is just as fine between two locks.
+  const contents = contentsOf(overview) || 'no lock is held, and there are no jobs, loops or spreads'
   const isIdle = elections.length > 0 && elections.every(({ leader, loop }) => leader === null && !loop)
-  return isIdle && jobs.length + spreads.length === 0
+  return isIdle && jobs.length + spreads.length + emptyLists.length === 0
     ? {
         tone: 'quiet',
         judgement: 'Nobody leads',

@@ -55,6 +55,11 @@ if (parts.includes('deaf key')) {
   const removed = () => (spread.setKeys(['north']), repair.promise)
   void spread.lead((key, { lost }) => (key === 'south' ? removed() : lost))
 }
+if (parts.includes('deaf list')) {
+  const application = createMandate(common)
+  running.push(application)
+  void application.lock(['debit', 'credit'], () => deafOnce(() => undefined), { waitMs: Infinity })
+}
 if (parts.includes('spread')) {
   const spread = createSpread({ ...common, settleMs: 0 })
   running.push(spread)

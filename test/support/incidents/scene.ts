@@ -37,7 +37,7 @@ export interface IncidentStore {
 
 export type Part = 'election' | 'job' | 'endless job' | 'long lease' | 'spread' | 'application' | DeafPart
 /** Work whose first call ignores its signal until the replica is repaired. */
-type DeafPart = 'deaf election' | 'deaf job' | 'deaf key'
+type DeafPart = 'deaf election' | 'deaf job' | 'deaf key' | 'deaf list'
 
 /** A name in the store, a title, and a story. No name begins with another. */
 export type Row = readonly [string, string, (scene: Scene) => Promise<void>]
@@ -225,6 +225,20 @@ export class Scene {
     await this.#allTell(truth, { observer: this.observer, wholeStore })
   }
 
+  /** Waits until readers with this lease show the wait after lost data, but do not count it as a problem. */
+  async expectWaitOf(lease: string): Promise<void> {
+    const url = this.#store.reader['MANDATE_BACKEND']!
+    const reader = {
+      ...this.#store.reader,
+      MANDATE_BACKEND: `${url}${url.includes('?') ? '&' : '?'}lease=${lease}`,
+    }
+    const observer = new Observer(this.#stage, { ...this.#store, reader }, this.name)
+    const { stdout } = await this.#stage.finish(['status', this.name, '--json'], reader)
+    expect(JSON.parse(stdout)).toMatchObject({ problems: [], heldBackUntil: expect.any(Number) as unknown })
+    await eventually(async () => expect(await observer.get('/ui')).toMatch(/<title>Waiting: .* until .* UTC/))
+    await observer.tells(this.name, FINE)
+  }
+
   /** For a truth that only the named observer can know. The other readers must find nothing wrong. */
   async expectOfNamedObserver(truth: Truth): Promise<void> {
     await this.observer.tells(this.name, truth)
@@ -328,7 +342,8 @@ function signsIn(metrics: string, name: string): string[] {
     .split('\n')
     .filter(
       (line) =>
-        new RegExp(`="${name}(\\.(loop|keys|job|spread)\\.[\\w.-]+)?"`).test(line) && line.endsWith(' 1'),
+        new RegExp(`="${name}(\\.(loop|keys|job|spread|lock)\\.[\\w.-]+)?"`).test(line) &&
+        line.endsWith(' 1'),
     )
   const signs = lines.flatMap((line) => {
     const [, kind, state] =

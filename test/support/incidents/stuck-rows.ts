@@ -69,4 +69,24 @@ export const FORCED_ROWS: readonly Row[] = [
       await scene.expect(FINE)
     },
   ],
+  [
+    'ledger',
+    'one name of a list is taken away, and its work does not stop',
+    async (scene) => {
+      const replica = scene.replica('ledger-1', ['deaf list'])
+      await untilBegun(replica)
+      const { press } = await scene.mountDashboard()
+      const stuck = /^Lock '(debit|credit)' of 'ledger' is held by work on ledger-1/
+      const signs = ['work stuck', 'work stuck']
+      await press('Take away', 'debit')
+      await scene.expect({ problems: [stuck, stuck], signs })
+      await press('Force handover', 'debit')
+      await scene.expect({
+        problems: [/^Lock 'credit' .* is held by work/, /^Lock 'debit' .* still runs on ledger-1/],
+        signs,
+      })
+      repair(replica)
+      await scene.expect(FINE)
+    },
+  ],
 ]

@@ -356,6 +356,7 @@ export function testIncidents(
         ],
         signs: ['held back'],
       })
+      await scene.expectWaitOf('60s')
       await scene.expect(FINE)
     })
   })
