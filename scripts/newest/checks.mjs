@@ -127,6 +127,19 @@ async function fencing(orm, packages, statement) {
   })
 }
 
+/** The program imports the two sales of the page on MongoDB. */
+async function mongoose() {
+  const path = await projectWith('mongoose')
+  const page = read(root, 'docs/backends/mongodb.md')
+  const blocks = page.slice(page.indexOf('## Fencing')).matchAll(/^```[jt]s\n([^]*?)^```$/gm)
+  const sales = ['withGuard', 'withField'].map(
+    (name) =>
+      `export async function ${name}({ mongoose, shop, Sale, seats, seat, buyer, priceOf }) {${blocks.next().value[1]}}`,
+  )
+  writeFileSync(join(path, 'sales.mjs'), sales.join('\n'))
+  await stores.mongodb((url) => play(path, ['mongoose.mjs', url]))
+}
+
 async function pgBoss() {
   const cwd = await projectWith('pg', 'pg-boss')
   await stores.postgres(async (url) => {
@@ -155,6 +168,7 @@ await checkInOrder([
     name: `a handover with ${client}`,
     check: () => handover(client, store),
   })),
+  { name: 'the fenced sales with Mongoose', check: mongoose },
   { name: 'the example of pg-boss', check: pgBoss },
 ])
 finish('newest')

@@ -13,6 +13,7 @@ const LIGHTER = ['--setParameter', 'diagnosticDataCollectionEnabled=false']
 export class MongoServers extends Ensemble<MongoMember> {
   /** The server behind a router. */
   #shard: MongoServers | undefined
+  #secondShard: MongoServers | undefined
 
   static standalone(...flags: readonly string[]): Promise<MongoServers> {
     return MongoServers.#start(1, flags)
@@ -30,11 +31,16 @@ export class MongoServers extends Ensemble<MongoMember> {
   }
 
   /** Resolves when a member accepts writes and the others have finished their initial sync. */
-  static async #replicaSet(count: number, flags: readonly string[], settings: object): Promise<MongoServers> {
-    const servers = await MongoServers.#start(count, ['--replSet', 'test', ...flags])
+  static async #replicaSet(
+    count: number,
+    flags: readonly string[],
+    settings: object,
+    name = 'test',
+  ): Promise<MongoServers> {
+    const servers = await MongoServers.#start(count, ['--replSet', name, ...flags])
     try {
       const members = servers.addresses.map((host, _id) => ({ _id, host }))
-      await servers.first.run({ replSetInitiate: { _id: 'test', members, settings } })
+      await servers.first.run({ replSetInitiate: { _id: name, members, settings } })
       await Promise.all(servers.members.map((member) => member.synced()))
       await servers.first.process.until('led', async () => (await servers.leader()) !== undefined)
       return servers
@@ -83,6 +89,15 @@ export class MongoServers extends Ensemble<MongoMember> {
     return `mongodb://${this.addresses.join(',')}/shop`
   }
 
+  /** Gives a sharded cluster a second shard, and creates this database there. */
+  async addShardFor(database: string): Promise<void> {
+    // A new database could otherwise go to the second shard too.
+    await this.first.run({ enableSharding: 'shop', primaryShard: 'config' })
+    this.#secondShard = await MongoServers.#replicaSet(1, ['--shardsvr'], {}, 'second')
+    await this.first.run({ addShard: `second/${this.#secondShard.address}` })
+    await this.first.run({ enableSharding: database, primaryShard: 'second' })
+  }
+
   /** Kills the primary and starts it again. */
   async restart(): Promise<void> {
     if (this.#shard !== undefined) return this.#shard.restart()
@@ -92,6 +107,7 @@ export class MongoServers extends Ensemble<MongoMember> {
 
   override async close(): Promise<void> {
     await super.close()
+    await this.#secondShard?.close()
     await this.#shard?.close()
   }
 }

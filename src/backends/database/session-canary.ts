@@ -31,6 +31,8 @@ export interface CanaryRequest {
   readonly forMs: number | undefined
   /** As in `SyncRequest`. */
   readonly isStandby?: boolean
+  /** As in `SyncRequest`. */
+  readonly bidFor?: readonly string[]
 }
 
 interface Written extends Sent {
@@ -145,7 +147,10 @@ export class SessionCanary {
    * was found, and this resolves only when one has succeeded.
    * @throws BACKEND_UNAVAILABLE if the session has ended, or no attempt has renewed it
    */
-  async sync({ names, bids, forMs, isStandby = false }: CanaryRequest, call: Call): Promise<Snapshot> {
+  async sync(
+    { names, bids, bidFor, forMs, isStandby = false }: CanaryRequest,
+    call: Call,
+  ): Promise<Snapshot> {
     const { env, dataLoss, leases, table } = this.#context
     for (let attempt = 0; attempt < ATTEMPTS_MAX && !this.#isClosed; attempt++) {
       const sentAtMs = env.clock.monotonicMs()
@@ -159,6 +164,7 @@ export class SessionCanary {
         session: this.#session,
         renewal,
         isStandby,
+        bidFor,
         names: [DATA_LOSS_MARKER, TOKEN_FLOOR, ...names],
       }
       const snapshot = await this.#context.sync(request, call)

@@ -1,8 +1,10 @@
 /** How a backend says which guard comes with it. */
+import type { mongodbGuard } from '../mongodb-guard.ts'
 import type { postgresGuard } from '../postgres-guard.ts'
 
 /** `createMandate()` passes these in, so that a program with only `createElection()` bundles none of them. */
 export interface GuardFactories {
+  readonly mongodbGuard: typeof mongodbGuard
   readonly postgresGuard: typeof postgresGuard
 }
 

@@ -1,7 +1,8 @@
 import { MongoClient, type Db } from 'mongodb'
 import { databaseCapabilities } from '../../../src/backends/database/define-database.ts'
 import { mongodb } from '../../../src/backends/mongodb.ts'
-import { STORE, type StoreDocument } from '../../../src/backends/mongodb/documents.ts'
+import type { StoreDocument } from '../../../src/backends/mongodb/documents.ts'
+import { STORE } from '../../../src/clients/mongodb/layout.ts'
 import { playOnDatabase } from '../database-conformance.ts'
 import { urlOf, type MongoServers } from '../mongodb.ts'
 

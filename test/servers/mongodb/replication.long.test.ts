@@ -2,8 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { MongoClient } from 'mongodb'
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest'
+import type { FenceSource } from '../../../src/fencing/database/fence-source.ts'
+import { fenceOf } from '../../../src/fencing/index.ts'
 import { MongoServers, urlOf } from '../mongodb.ts'
 import { candidate } from './candidate.ts'
+import { PATIENTLY, replica, type Replica } from './guarded.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 const patiently = { timeout: 60_000 }
@@ -52,6 +55,39 @@ it('reports a secondary as read-only', async () => {
   const [secondary] = await secondaries()
   const attempt = candidate('a', { database: urlOf(secondary!.address) }).tryLead(() => undefined)
   await expect(attempt).rejects.toMatchObject({ code: 'BACKEND_UNAVAILABLE', kind: 'read-only' })
+})
+
+it('fences through a step-down, which refuses no valid holder and loses no sale', async () => {
+  const options = { prefix: 'fenced', leaseMs: 120_000 }
+  await using a = await replica(servers.url, options)
+  await using b = await replica(servers.url, options)
+  const stepDown = async () =>
+    (await servers.leader()).run({ replSetStepDown: 5, secondaryCatchUpPeriodSecs: 4 })
+  const sell = ({ client, shop, orders }: Replica, holder: FenceSource) =>
+    client.withSession((session) =>
+      session.withTransaction(async () => {
+        await shop.guard.check(session, holder)
+        await orders.insertOne({ buyer: await orders.countDocuments({}, { session }) }, { session })
+      }),
+    )
+
+  const lock = await a.shop.acquireLock('seat', PATIENTLY)
+  const fence = { ...fenceOf(lock) }
+  const interrupted = await a.open(lock, 'interrupted')
+  let hasSteppedDown = false
+  const steppingDown = stepDown().finally(() => (hasSteppedDown = true))
+  let sales = 0
+  for (let isLast = false; !isLast; sales++) {
+    isLast = hasSteppedDown
+    await sell(a, lock)
+  }
+  await steppingDown
+  await lock.release()
+
+  await b.shop.lock('seat', (next) => sell(b, next), PATIENTLY)
+  await expect(interrupted.commitTransaction()).rejects.toMatchObject({ codeName: 'NoSuchTransaction' })
+  await expect(sell(a, fence)).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+  expect(await b.buyers()).toEqual(Array.from({ length: sales + 1 }, (_, index) => index))
 })
 
 it('has one leader at a time and increasing tokens while the primary is killed', async () => {

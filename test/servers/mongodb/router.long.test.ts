@@ -1,10 +1,12 @@
 /** A sharded cluster. `src/backends/database/replicated.test.ts` plays routers whose clocks differ. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { MongodbTable } from '../../../src/backends/mongodb/table.ts'
 import { MongoServers } from '../mongodb.ts'
 import { call, sessionIn, tableEnv } from '../table-rules.ts'
 import { candidate } from './candidate.ts'
+import { playGuardRules } from './guard-rules.ts'
+import { replica } from './guarded.ts'
 
 let server: MongoServers
 beforeAll(async () => {
@@ -49,4 +51,9 @@ it('changes the leader when it resigns and campaigns again', async () => {
       next.then(() => 'b'),
     ]),
   ).toBe('b')
+})
+
+describe('the guard, with the data on another shard than the elections', () => {
+  beforeAll(() => server.addShardFor('sales'))
+  playGuardRules((prefix, leaseMs) => replica(server.url, { prefix, leaseMs, ordersIn: 'sales' }))
 })

@@ -25,7 +25,7 @@ interface Term {
   isOver: boolean
 }
 
-/** The rules of a trial: one leader at a time, growing tokens, no lasting vacancy, and a healthy leader stays. */
+/** The rules of a trial: one leader at a time, growing tokens, no stale commit, no lasting vacancy, and a healthy leader stays. */
 export class Judge {
   readonly violations: string[] = []
   readonly #server: ModelServer
@@ -95,6 +95,13 @@ export class Judge {
   /** The holder of a lock has ended its work, and the next one waits for a higher token. */
   passesOn(leadership: Leadership): void {
     for (const term of this.#valid(leadership.electionName)) term.isOver ||= term.leadership === leadership
+  }
+
+  /** A fenced transaction has committed. A store that has lost a win would accept the token before it again. */
+  committed(name: string, token: bigint): void {
+    const newest = this.#terms.get(name)?.at(-1)?.token ?? 0n
+    if (newest > token && !this.#hasLostData)
+      this.#violated(`a transaction of ${name} has committed with ${token} after ${newest} had begun`)
   }
 
   ended({ electionName }: Leadership, process: ModelProcess, reason: string): void {

@@ -1,7 +1,11 @@
-import type { NamedRow, SessionRow } from '../../../src/backends/database/election-table.ts'
+import type { Mark, NamedRow, SessionRow } from '../../../src/backends/database/election-table.ts'
 import type { ManualClock } from '../../../src/testing/manual-clock.ts'
 
 export type StoredRow = Omit<NamedRow, 'sessionRow'>
+
+export interface StoredMark extends Mark {
+  readonly name: string
+}
 
 export interface ServerKind {
   /** @default true */
@@ -27,6 +31,12 @@ export class ModelServer {
   readonly rows = new Map<string, StoredRow>()
   /** The rows that an open transaction holds. Bids, releases and updates skip them. */
   readonly locked = new Set<string>()
+  /** By id. Only a replica set has marks. */
+  readonly marks = new Map<string, StoredMark>()
+  /** The ids of the marks that an open transaction holds. It can commit for as long as its mark is among them. */
+  readonly heldMarks = new Set<string>()
+  /** False if the server refuses to abort a transaction. */
+  mayAbort = true
   readonly listeners = new Set<(notification: string) => void>()
   /** Like SQL tables, it knows when it is created for the first time. */
   hasExisted = false
@@ -82,6 +92,7 @@ export class ModelServer {
   restore(ageMs: number): void {
     while ((this.#undo.at(-1)?.atMs ?? -Infinity) > this.clock.trueMs() - ageMs) this.#undo.pop()?.run()
     this.store.delete('isNew')
+    this.heldMarks.clear()
   }
 
   /** Promotes a replica that lags by `lagMs`. */
@@ -93,6 +104,7 @@ export class ModelServer {
   /** Elects another primary of a replica set, which has every write but another clock. */
   failOver(aheadMs: number): void {
     this.#term++
+    this.heldMarks.clear()
     this.clock.stepWall(aheadMs)
   }
 

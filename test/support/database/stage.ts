@@ -8,6 +8,7 @@ import { Holes } from './holes.ts'
 import { Judge } from './judge.ts'
 import { ModelProcess, type RequestFault } from './model-process.ts'
 import { ModelServer, type ServerKind } from './model-server.ts'
+import { ModelTransaction } from './model-transaction.ts'
 import { LEASE_MS } from './scene.ts'
 
 /** A server without an identity is assumed to be unreachable for two beats during a failover. */
@@ -103,6 +104,29 @@ export class Stage {
       this.judge.checkStore()
     }
     process.clock.setTimer(0, () => void raise())
+  }
+
+  /**
+   * A leader begins a fenced transaction, which goes on whatever becomes of its leadership. It takes its mark `takeMs`
+   * after it has read the election, and commits `commitMs` after that.
+   */
+  transact(id: string, name: string, { takeMs = 1, commitMs }: { takeMs?: number; commitMs: number }): void {
+    const { process, leaderships } = this.#actor(id)
+    const later = (ms: number) => new Promise<void>((resolve) => void process.clock.setTimer(ms, resolve))
+    const run = async ({ token }: Leadership): Promise<void> => {
+      await later(0)
+      const transaction = new ModelTransaction(this.#server, { electionName: name, token })
+      await later(1)
+      if (!transaction.hasToken()) return
+      await later(takeMs)
+      if (!transaction.takeMark()) return
+      await later(commitMs)
+      if (!transaction.commit()) return this.note(`the transaction of ${id} has been aborted`)
+      this.note(`${id} commits with the token ${token}`)
+      this.judge.committed(name, token)
+    }
+    const leadership = leaderships.get(name)
+    if (leadership !== undefined) void run(leadership)
   }
 
   crash(id: string): void {

@@ -5,6 +5,8 @@ import type { Stage } from './stage.ts'
 export interface Story {
   /** Faults hit the requests that are sent in this period, in ms. */
   readonly faultsMs: readonly [from: number, to: number]
+  /** It is played only on the kind of server that has marks. */
+  readonly needsMarks?: true
   readonly script: readonly (readonly [atMs: number, act: (stage: Stage) => void])[]
 }
 
@@ -84,6 +86,39 @@ export const STORIES = {
       [1340, (stage) => stage.passOn('a', LOCK)],
       [1340.5, (stage) => stage.resign('a', LOCK)],
       [1420, (stage) => stage.passOn('b', LOCK)],
+    ],
+  },
+
+  /**
+   * One fenced transaction commits after its lock's token was raised, a second takes its mark only after a release, and a
+   * third stays open for longer than it may.
+   */
+  'fenced-transactions': {
+    faultsMs: [1200, 1750],
+    needsMarks: true,
+    script: [
+      [0, (stage) => stage.campaign('a', LOCK)],
+      [0, (stage) => stage.campaign('b', 'other')],
+      [1200, (stage) => stage.transact('a', LOCK, { commitMs: 60 })],
+      [1210, (stage) => stage.passOn('a', LOCK)],
+      [1400, (stage) => stage.campaign('b', LOCK)],
+      [1450, (stage) => stage.transact('a', LOCK, { takeMs: 60, commitMs: 10 })],
+      [1460, (stage) => stage.resign('a', LOCK)],
+      [1600, (stage) => stage.transact('b', LOCK, { commitMs: 1600 })],
+      [1610, (stage) => stage.resign('b', LOCK)],
+      [3000, () => undefined],
+    ],
+  },
+
+  /** A leader is frozen inside a fenced transaction, and commits as soon as it wakes up. */
+  'frozen-transaction': {
+    faultsMs: [50, 1500],
+    needsMarks: true,
+    script: [
+      [0, (stage) => stage.campaign('a', 'job')],
+      [50, (stage) => stage.campaign('b', 'job')],
+      [200, (stage) => stage.transact('a', 'job', { commitMs: 50 })],
+      [210, (stage) => stage.stall('a', 2500)],
     ],
   },
 

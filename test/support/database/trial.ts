@@ -55,9 +55,11 @@ export interface Trial {
 
 const keysOf = <Key extends string>(table: Record<Key, unknown>): Key[] => Object.keys(table) as Key[]
 
-/** Each story on each kind of server. */
+/** Each story on each kind of server that can play it. */
 export const FAULTLESS: readonly Plan[] = keysOf(STORIES).flatMap((story) =>
-  keysOf(SERVERS).map((server) => ({ story, server, faults: [] })),
+  keysOf(SERVERS)
+    .filter((server) => server === 'replicated' || !('needsMarks' in STORIES[story]))
+    .map((server) => ({ story, server, faults: [] })),
 )
 
 /** The command that plays this plan again and prints its log. */

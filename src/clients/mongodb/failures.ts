@@ -13,20 +13,24 @@ export interface WriteError {
 
 const UNAUTHORIZED = 13
 const AUTHENTICATION_FAILED = 18
+const ILLEGAL_OPERATION = 20
 const NAMESPACE_EXISTS = 48
 const INVALID_NAMESPACE = 73
+const WRITE_CONFLICT = 112
 const DUPLICATE_KEY = 11_000
+const NOT_PRIMARY = [10_107, 13_435, 13_436]
+const STEPPING_DOWN = [91, 189, 11_600, 11_602]
 
 const MEANINGS: readonly (Problem & { readonly codes: readonly number[] })[] = [
   {
-    codes: [10_107, 13_435, 13_436],
+    codes: NOT_PRIMARY,
     kind: 'read-only',
     reason:
       'this MongoDB server is not the primary; if that lasts, list all members in the URL, without directConnection',
   },
   { codes: [64, 100, 134], kind: 'unavailable', reason: 'no majority of the replica set confirms writes' },
   {
-    codes: [91, 189, 11_600, 11_602],
+    codes: STEPPING_DOWN,
     kind: 'unavailable',
     reason: 'MongoDB is shutting down or failing over',
   },
@@ -36,6 +40,25 @@ const MEANINGS: readonly (Problem & { readonly codes: readonly number[] })[] = [
 const REFUSED: Problem = { kind: 'server-error', reason: 'MongoDB refuses the request' }
 
 export const isDuplicateKey = ({ code }: WriteError): boolean => code === DUPLICATE_KEY
+
+const codeOf = (error: unknown): unknown => Reflect.get(Object(error), 'code')
+
+/** A transaction has written a document that another one holds. */
+export const isConflict = (error: unknown): boolean => codeOf(error) === WRITE_CONFLICT
+
+/** The primary has changed or the connection has broken, so the same command may succeed if it is sent again. */
+export const isFailover = (error: unknown): boolean =>
+  [...NOT_PRIMARY, ...STEPPING_DOWN].some((code) => code === codeOf(error)) ||
+  (isError(error) && /Network|PoolCleared/.test(error.name))
+
+/** The server has understood the command, and sending it again will not help. */
+export const isRefusal = (error: unknown): boolean =>
+  typeof codeOf(error) === 'number' &&
+  !MEANINGS.some(({ codes }) => codes.some((code) => code === codeOf(error)))
+
+/** A standalone server refuses the first command of a transaction. The driver may wrap that in advice about retries. */
+export const lacksTransactions = (error: unknown): boolean =>
+  [error, Reflect.get(Object(error), 'originalError')].some((each) => codeOf(each) === ILLEGAL_OPERATION)
 
 /** Before MongoDB 7, creating a collection fails if it exists. */
 export function unlessExisting(error: Error): void {

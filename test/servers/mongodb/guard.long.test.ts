@@ -1,0 +1,174 @@
+/** What is particular to MongoDB's guard. `guard-cases.long.test.ts` has the cases that all guards share. */
+import { inspect } from 'node:util'
+import type * as Mongodb from 'mongodb'
+import { Db, MongoClient, type ClientSession } from 'mongodb'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { MongodbTable } from '../../../src/backends/mongodb/table.ts'
+import { fenceOf } from '../../../src/fencing/index.ts'
+import { MongoServers } from '../mongodb.ts'
+import { oldest } from '../oldest-client.ts'
+import { call, tableEnv } from '../table-rules.ts'
+import { playGuardRules } from './guard-rules.ts'
+import { PATIENTLY, replica } from './guarded.ts'
+
+const SLOWLY = { timeout: 30_000 }
+
+let server: MongoServers
+beforeAll(async () => {
+  server = await MongoServers.replicaSet(1)
+})
+afterAll(() => server.close())
+
+describe('with the newest driver', () => {
+  playGuardRules((prefix, leaseMs) => replica(server.url, { prefix, leaseMs }))
+})
+
+describe('with the oldest driver', () => {
+  const { MongoClient: Client } = oldest<typeof Mongodb>('mongodb')
+  playGuardRules((name, leaseMs) => replica(server.url, { prefix: `old_${name}`, Client, leaseMs }))
+
+  it('asks for the client if the backend has only a URL', async () => {
+    await using own = await replica(server.url, { prefix: 'old_url', Client, database: server.url })
+    await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+    await expect(own.open(lock, 'a')).rejects.toMatchObject({ details: { option: 'database' } })
+  })
+})
+
+it.each(['URL', 'client'])("checks the application's session if the backend has its own %s", async (kind) => {
+  await using dedicated = new MongoClient(server.url)
+  const database = kind === 'URL' ? () => server.url : dedicated
+  await using own = await replica(server.url, { prefix: `own_${kind}`, database })
+  const lock = await own.shop.acquireLock('seat', PATIENTLY)
+  expect(await own.carryOn(own.begin(), lock, 'valid')).toBeUndefined()
+  await lock.release()
+  expect(await own.carryOn(own.begin(), lock, 'stale')).toBe('LEADERSHIP_LOST')
+  expect(await own.buyers()).toEqual(['valid'])
+})
+
+it('refuses a session without a transaction, and a token of another prefix', async () => {
+  await using own = await replica(server.url, { prefix: 'misuse' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  for (const session of [own.client.startSession(), undefined])
+    await expect(own.shop.guard.check(session!, lock)).rejects.toMatchObject({
+      details: { option: 'session' },
+    })
+  const foreign = { ...fenceOf(lock), scope: 'mongodb:shop.other_election' }
+  expect(await own.carryOn(own.begin(), foreign, 'foreign')).toBe('CLUSTER_MISMATCH')
+})
+
+it('does not pass if the transaction has ended before the check was awaited', async () => {
+  await using own = await replica(server.url, { prefix: 'unawaited' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  const session = own.begin()
+  aroundCommand('update', async (send) => (await session.abortTransaction(), send()))
+  await expect(own.shop.guard.check(session, lock)).rejects.toMatchObject({ code: 'INVALID_OPTIONS' })
+})
+
+/** Passes the guard's next command with this name to `handle`, with a function that sends it. */
+function aroundCommand(name: string, handle: (send: () => Promise<object>) => Promise<object>): void {
+  const original = Db.prototype.command
+  let isDue = true
+  const spy = vi.spyOn(Db.prototype, 'command').mockImplementation(function (this: Db, command, options) {
+    const send = () => original.call(this, command, options)
+    const isOfGuard = 'find' in command || inspect(command, { depth: 5 }).includes('election:')
+    if (!isDue || !(name in command) || !isOfGuard) return send()
+    isDue = false
+    return handle(send)
+  })
+  onTestFinished(() => spy.mockRestore())
+}
+
+it.each([
+  ['before it stores its mark', 'update'],
+  ['after it has read the election, and before it takes its mark', 'delete'],
+])('refuses a check that a successor overtakes %s', async (_, command) => {
+  await using own = await replica(server.url, { prefix: `overtaken_${command}` })
+  const lock = await own.shop.acquireLock('seat', PATIENTLY)
+  const fence = { ...fenceOf(lock) }
+  aroundCommand(command, async (send) => {
+    await expect.poll(own.countMarks, SLOWLY).toBe(command === 'update' ? 0 : 1)
+    await lock.release()
+    await own.shop.lock('seat', () => undefined)
+    return send()
+  })
+  expect(await own.carryOn(own.begin(), fence, 'stale')).toBe('LEADERSHIP_LOST')
+  expect(await own.buyers()).toEqual([])
+})
+
+it('stores the mark with a majority, and reads a state that is no older', async () => {
+  await using own = await replica(server.url, { prefix: 'order', client: { monitorCommands: true } })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  const commands: Record<string, Mongodb.Document> = {}
+  own.client.on('commandStarted', ({ commandName, command }) => (commands[commandName] = command))
+  await own.shop.guard.check(own.begin(), lock)
+  expect(commands).toMatchObject({
+    update: { writeConcern: { w: 'majority' } },
+    find: { readConcern: { afterClusterTime: expect.anything() } },
+  })
+})
+
+it('deletes the mark of an aborted transaction at the next check of its session, or at its end', async () => {
+  await using own = await replica(server.url, { prefix: 'aborted' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  const session = own.client.startSession()
+  const refuse = async (checked: ClientSession): Promise<never> => {
+    await own.shop.guard.check(checked, lock)
+    throw new Error('sold out')
+  }
+  for (let count = 0; count < 12; count++)
+    await expect(session.withTransaction(refuse)).rejects.toThrow('sold out')
+  await expect.poll(own.countMarks, SLOWLY).toBe(1)
+  await session.endSession()
+  await expect.poll(own.countMarks, SLOWLY).toBe(0)
+})
+
+it('does not kill the session of a mark that no transaction holds', async () => {
+  await using own = await replica(server.url, { prefix: 'reused' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  const session = await own.open(lock, 'aborted')
+  await session.abortTransaction()
+  session.startTransaction()
+  await own.orders.insertOne({ buyer: 'unrelated' }, { session })
+
+  const table = new MongodbTable(own.client, 'reused', tableEnv())
+  onTestFinished(() => table.close())
+  await table.prepare(call)
+  expect(await table.marks.list({ name: lock.electionName, token: lock.token }, call)).toEqual([])
+  const [mark] = await table.marks.list({ name: lock.electionName, token: lock.token + 1n }, call)
+  expect(await table.marks.abort(mark!, call)).toBe(false)
+  await session.commitTransaction()
+  expect([await own.buyers(), await own.countMarks()]).toEqual([['unrelated'], 0])
+})
+
+it('sweeps a mark that was left behind long ago', async () => {
+  await using own = await replica(server.url, { prefix: 'swept' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  await (await own.open(lock, 'aborted')).abortTransaction()
+  const table = new MongodbTable(own.client, 'swept', tableEnv())
+  onTestFinished(() => table.close())
+  await table.prepare(call)
+  expect(await table.purge(Date.now() * 1000, call)).toEqual([])
+  expect(await own.countMarks()).toBe(1)
+  expect(await table.purge((Date.now() + 3_600_000) * 1000, call)).toHaveLength(1)
+  expect(await own.countMarks()).toBe(0)
+})
+
+it('says why it has to wait if the strict Stable API rules out killSessions', async () => {
+  const client = { serverApi: { version: '1', strict: true, deprecationErrors: true } } as const
+  await using own = await replica(server.url, { prefix: 'strict', leaseMs: 5000, client })
+  const leaked = await own.shop.lock('seat', (lock) => own.open(lock, 'slow'), PATIENTLY)
+  const next = own.shop.lock('seat', own.buyers, PATIENTLY)
+  await expect.poll(() => inspect(own.reports), SLOWLY).toMatch(/may not end.*serverApi\.strict/)
+  await leaked.commitTransaction()
+  expect(await next).toEqual(['slow'])
+})
+
+it('throws UNSUPPORTED on a standalone server, and leaves the lock free', async () => {
+  const standalone = await MongoServers.standalone()
+  onTestFinished(() => standalone.close())
+  await using own = await replica(standalone.url, { prefix: 'alone' })
+  await expect(own.shop.lock('seat', (lock) => own.open(lock, 'a'), PATIENTLY)).rejects.toMatchObject({
+    code: 'UNSUPPORTED',
+  })
+  expect(await own.shop.tryLock('seat', own.countMarks)).toMatchObject({ ran: true, value: 0 })
+})
