@@ -2,7 +2,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { describe, expect, it } from 'vitest'
 import type { Lock, Mandate } from '../app/index.ts'
-import { lockTexts } from '../cli/diagnosis/lock-texts.ts'
+import { lockTexts } from '../cli/reporting/lock-texts.ts'
 import { lockElectionName } from '../lock-contract/stored-names.ts'
 import { createDashboard } from '../dashboard/index.ts'
 import { StoreReader } from '../diagnosis/store-reader.ts'

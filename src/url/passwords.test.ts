@@ -10,7 +10,7 @@ import { raft } from '../backends/raft.ts'
 import { redis } from '../backends/redis.ts'
 import { zookeeper } from '../backends/zookeeper.ts'
 import { resolveConfig } from '../cli/config/config.ts'
-import { explain } from '../cli/diagnosis/explain.ts'
+import { explain } from '../cli/reporting/explain.ts'
 import { DatabaseUrl, printableUrl } from '../input/database-url.ts'
 import { backendFromUrl } from './index.ts'
 

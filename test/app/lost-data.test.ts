@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Mandate } from '../../src/app/index.ts'
 import { workMetrics } from '../../src/cli/commands/serve/observer-metrics.ts'
-import { statusText } from '../../src/cli/diagnosis/status-text.ts'
+import { statusText } from '../../src/cli/reporting/status-text.ts'
 import { statusJson } from '../../src/cli/json/status.ts'
 import { paletteFor } from '../../src/cli/terminal/colour.ts'
 import { dashboardPage } from '../../src/dashboard/page/page.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { MandateOptions } from '../../src/app/index.ts'
 import { dismissSpread } from '../../src/cli/commands/spread.ts'
-import { statusText } from '../../src/cli/diagnosis/status-text.ts'
+import { statusText } from '../../src/cli/reporting/status-text.ts'
 import { paletteFor } from '../../src/cli/terminal/colour.ts'
 import type { Backend } from '../../src/contract/backend.ts'
 import { dashboardPage } from '../../src/dashboard/page/page.ts'

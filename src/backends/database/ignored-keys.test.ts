@@ -1,6 +1,6 @@
 import { Pool } from 'pg'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { readerOf } from '../../cli/diagnosis/read-only-backend.ts'
+import { readerOf } from '../../cli/reporting/read-only-backend.ts'
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { createElection } from '../../election/election.ts'
 import { backendFromUrl } from '../../url/index.ts'

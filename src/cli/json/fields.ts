@@ -13,8 +13,8 @@ import type { JobRecord } from '../../jobs/operations/public-record.ts'
 import type { StillLed } from '../../system/drain-folder.ts'
 import type { ManifestFile } from '../commands/manifests/documents.ts'
 import type { ElectionJson } from '../commands/serve/election-view.ts'
-import type { Check } from '../diagnosis/check.ts'
-import type { BackendStatus } from '../diagnosis/status-text.ts'
+import type { Check } from '../reporting/check.ts'
+import type { BackendStatus } from '../reporting/status-text.ts'
 import type { Fields, FieldsOf } from './written.ts'
 
 const leader = {

@@ -3,7 +3,7 @@ import { isUnlisted } from '../../contract/failure-names.ts'
 import { isStoredAsLock } from '../../lock-contract/recognition.ts'
 import { stopTimeOf, type JudgedElection } from '../../diagnosis/election-problems.ts'
 import { foldSpreads, type SpreadReport } from '../../diagnosis/spread-reports.ts'
-import type { StatusFindings } from '../diagnosis/status-text.ts'
+import type { StatusFindings } from '../reporting/status-text.ts'
 
 /** Unlike the tables, this lists the elections that jobs use. Most lists are present only if they have entries. */
 export function statusJson(findings: StatusFindings) {

@@ -1,7 +1,7 @@
 /** Rejects operator commands that the backend does not support, and suggests an alternative. */
 import type { Backend, Guarantee } from '../../contract/backend.ts'
 import { MandateError } from '../../errors.ts'
-import { hasTokens } from '../diagnosis/has-tokens.ts'
+import { hasTokens } from '../reporting/has-tokens.ts'
 import type { OperatorCommand } from './request.ts'
 
 /**

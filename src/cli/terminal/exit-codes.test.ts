@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { MandateError, mandateErrorCodes } from '../../errors.ts'
 import { exitCodeOf, exitCodeOfSignal, UsageError } from './exit-codes.ts'
-import { explain } from '../diagnosis/explain.ts'
+import { explain } from '../reporting/explain.ts'
 
 test('every error code ends in one of the documented exit codes', () => {
   const documented = [0, 1, 64, 69, 75, 77, 78, 79, 125, 126, 127]

@@ -4,7 +4,7 @@
  */
 import type { BackendDescription } from '../../../url/description.ts'
 import { backendKind } from '../../../url/kinds.ts'
-import { bad, good, type Check } from '../../diagnosis/check.ts'
+import { bad, good, type Check } from '../../reporting/check.ts'
 import { backendFrom } from '../../../url/backend-from.ts'
 
 const REQUEST_TIMEOUT_MS = 3000

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises'
 import { setTimeout as pause } from 'node:timers/promises'
 import { isMandateError } from '../../../errors.ts'
 import { drainFolder, isMachineDrained } from '../../../system/drain-folder.ts'
-import { bad, failed, good } from '../../diagnosis/check.ts'
-import type { Check } from '../../diagnosis/check.ts'
+import { bad, failed, good } from '../../reporting/check.ts'
+import type { Check } from '../../reporting/check.ts'
 import type { Environment } from '../../config/read-settings.ts'
 
 /** A larger change within a second is a step, because slewing moves a clock by at most 0.5 ms per second. */

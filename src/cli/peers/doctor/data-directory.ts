@@ -12,7 +12,7 @@ import { checkNoReplicaIn, readReplicaFile } from '../../../embedded/cluster/log
 import { readMemos } from '../../../embedded/cluster/wire/memos.ts'
 import { messageOf } from '../../../errors.ts'
 import type { EmbeddedDescription } from '../../../url/description.ts'
-import { bad, failed, good, type Check } from '../../diagnosis/check.ts'
+import { bad, failed, good, type Check } from '../../reporting/check.ts'
 import { idOf } from '../cluster-identity.ts'
 
 const lostDisk = 'check the disk; see "A lost disk" in docs/backends/raft.md'

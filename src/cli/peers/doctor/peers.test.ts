@@ -4,7 +4,7 @@ import { missingQuorum } from '../../../embedded/drivers/embedded/missing-quorum
 import { differenceOf } from '../../../embedded/drivers/report/peer-lists.ts'
 import { peersCheck } from './peers.ts'
 import type { FailureKind } from '../../../errors/kinds.ts'
-import { advice } from '../../diagnosis/advice.ts'
+import { advice } from '../../reporting/advice.ts'
 
 /** `lost` maps each answering peer to the peers that it cannot reach. */
 function view(

@@ -1,9 +1,9 @@
 import type { ClusterView } from '../../../embedded/drivers/embedded/cluster-view.ts'
 import { electsNobody, SLOW_DISKS, waitIn } from '../../../embedded/drivers/embedded/missing-quorum.ts'
 import { ownProblems, isBlank } from '../../../embedded/cluster/wire/peer-problem.ts'
-import { bad, good } from '../../diagnosis/check.ts'
-import type { Check } from '../../diagnosis/check.ts'
-import { advice } from '../../diagnosis/advice.ts'
+import { bad, good } from '../../reporting/check.ts'
+import type { Check } from '../../reporting/check.ts'
+import { advice } from '../../reporting/advice.ts'
 import { isTlsFailure, type FailureKind } from '../../../errors/kinds.ts'
 import type { ComparedView } from '../../../embedded/drivers/report/peer-lists.ts'
 
