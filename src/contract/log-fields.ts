@@ -1,4 +1,16 @@
-import type { LogFields } from './backend.ts'
+/** What a line of the log is about. A logger that has `child()` gets those fields that apply. */
+export interface LogFields {
+  /** The `name` of the election, the jobs or the spread. */
+  readonly election?: string | undefined
+  readonly job?: string | undefined
+  /** The key of a spread. */
+  readonly key?: string | undefined
+  /** The tick of a run, in ISO 8601. */
+  readonly tick?: string | undefined
+  readonly attempt?: number | undefined
+  /** The `code` of the error, such as `JOB_MISSED` or `ECONNRESET`. */
+  readonly code?: string | undefined
+}
 
 /**
  * Binds `fields` to a logger that has `child()`. pino, winston and bunyan agree on that method, but not on where fields
