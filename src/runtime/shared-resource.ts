@@ -146,3 +146,15 @@ export class SharedResource<T> {
     }
   }
 }
+
+/** Closes something that has kept a shared resource in use, and releases that resource even if the close fails. */
+export async function closeThenRelease(
+  close: () => Promise<void>,
+  reference: { release(): Promise<void> },
+): Promise<void> {
+  try {
+    await close()
+  } finally {
+    await reference.release()
+  }
+}
