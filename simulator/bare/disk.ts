@@ -1,7 +1,7 @@
 /**
  * The disk of one peer: durable records, records that are being written, and the part of these that survives a crash.
  */
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { Recovered, Storage } from '../../src/seams/storage.ts'
 import type { Incarnation } from '../world/incarnation.ts'
 import type { Scheduler } from '../time/scheduler.ts'

@@ -5,7 +5,7 @@
  */
 import { EmbeddedPeer } from '../../src/embedded/cluster/peer/embedded-peer.ts'
 import type { GatewayLinkEvents, GatewayLink } from '../../src/embedded/cluster/wire/gateway-link.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { DiskQueue } from '../../src/embedded/cluster/peer/disk-queue.ts'
 import type { TransportEvents } from '../../src/seams/transport.ts'
 import type { Incarnation } from '../world/incarnation.ts'

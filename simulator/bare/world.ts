@@ -5,7 +5,7 @@
 import type { LossReason } from '../../src/contract/backend.ts'
 import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
 import type { EngineHost } from '../../src/embedded/cluster/peer/peer-engine.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import { CoreNetwork } from '../core/core-network.ts'
 import type { CorePlan } from '../core/core-plan.ts'
 import { Scheduler } from '../time/scheduler.ts'

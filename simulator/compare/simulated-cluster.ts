@@ -4,7 +4,7 @@
  */
 import type { Backend, Guarantee } from '../../src/contract/backend.ts'
 import { defineBackend } from '../../src/runtime/define-backend.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import { createElection } from '../../src/election/election.ts'
 import type { LeadershipOf } from '../../src/election/leadership/advisory-leadership.ts'
 import { resolveTiming, type Timing, type TimingInput } from '../../src/lease/timing.ts'

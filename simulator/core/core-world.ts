@@ -1,12 +1,8 @@
 /** The bare world of Raft: what only it has, around the world that all engines share. */
 import { RaftEngine } from '../../src/embedded/cluster/raft/raft-engine.ts'
 import type { EngineHost } from '../../src/embedded/cluster/peer/peer-engine.ts'
-import type {
-  GatewayMessage,
-  HolderMessage,
-  LogRecord,
-  PeerMessage,
-} from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
+import type { GatewayMessage, HolderMessage, PeerMessage } from '../../src/embedded/cluster/wire/messages.ts'
 import type { ProtocolOptions } from '../../src/embedded/drivers/logless/engine.ts'
 import { changeBlocker } from '../../src/embedded/protocols/raft/members.ts'
 import { createRaft, leaderOf, membersOf, type Raft } from '../../src/embedded/protocols/raft/state.ts'

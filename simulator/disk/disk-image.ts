@@ -5,7 +5,7 @@
 import { missingBytes, type DurableMark } from '../../src/embedded/cluster/log/durable-mark.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from '../../src/embedded/cluster/log/log-format.ts'
 import { scanLog, type LogContents } from '../../src/embedded/cluster/log/log-recovery.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import { isBlank, startsOf } from '../../src/embedded/cluster/wire/folder-records.ts'
 import type { Recovered, Start } from '../../src/seams/storage.ts'
 import type { Tally } from '../network/route.ts'

@@ -1,5 +1,5 @@
 /** The storage seam of one run of a process, on its simulated disk. */
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { Recovered, Storage } from '../../src/seams/storage.ts'
 import type { Disk, Done } from './disk.ts'
 import type { Incarnation } from '../world/incarnation.ts'

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import { Disk } from './disk.ts'
 import { storageOn } from './disk-storage.ts'
 import { Incarnation } from '../world/incarnation.ts'

@@ -1,6 +1,6 @@
 /** The disk of one peer: writes that take time, and faults. */
 import { diskError } from '../../src/embedded/cluster/log/log-writer.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import { MandateError } from '../../src/errors.ts'
 import type { Recovered } from '../../src/seams/storage.ts'
 import { DiskImage, type Snapshot } from './disk-image.ts'

@@ -2,7 +2,7 @@
  * Checkers need whole logs. If a snapshot replaced entries of a peer, they are reported as if the peer still had them.
  * By State Machine Safety there is only one committed log.
  */
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { Entry } from '../../src/embedded/protocols/raft/types.ts'
 import type { Command } from '../../src/embedded/protocols/registry/types.ts'
 

@@ -2,7 +2,7 @@
  * Log Matching (Raft §5.3), by induction. Index and term identify an entry in every log that ever had it, and also the
  * term of the entry before it. Entries that a start reads from its disk are checked as well (S16).
  */
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { HistoryEvent } from '../history/history.ts'
 import { ensure, type Checker, type Invariant } from './invariant.ts'
 import { Folder } from './models/disks.ts'

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { recoveryIsFaithful } from './recovery-is-faithful.ts'
 import { entries, entry, hardState, withdrawal } from './testing/log-story.ts'
 import { judge, type Story, type StoryProcess } from './testing/story.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 
 const kept = [hardState(4, 'b'), entries(entry(1, 3), entry(2, 4)), withdrawal('x', 1)]
 const onItsWay = [hardState(5, 'c'), entries(entry(2, 5))]

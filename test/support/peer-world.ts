@@ -8,7 +8,7 @@ import type {
   CarriedMessage,
 } from '../../src/embedded/cluster/logless/core.ts'
 import { startEnginePeer } from '../../src/embedded/cluster/logless/logless-engine.ts'
-import type { LogRecord } from '../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../src/embedded/cluster/wire/disk-format.ts'
 import type { PeerIdentity } from '../../src/embedded/cluster/peer/peer-options.ts'
 import { resolveTiming, type Timing, type TimingInput } from '../../src/lease/timing.ts'
 import type { Clock } from '../../src/seams/clock.ts'

@@ -6,7 +6,7 @@ import type { BullyReply } from '../../../src/embedded/drivers/bully/messages.ts
 import type { SessionProtocol } from '../../../src/embedded/drivers/logless/engine.ts'
 import type { Core, CoreStart } from '../../../src/embedded/cluster/logless/core.ts'
 import type { EngineTap } from '../../../src/embedded/cluster/logless/peer-options.ts'
-import type { LogRecord } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/disk-format.ts'
 import type { Classic } from '../../../src/embedded/protocols/bully/classic/state.ts'
 import { step } from '../../../src/embedded/protocols/bully/classic/step.ts'
 import type { ClassicEffect, ClassicInput } from '../../../src/embedded/protocols/bully/classic/types.ts'

@@ -1,7 +1,7 @@
 /**
  * The records that each peer passed to its disk, and those of them that are durable. The peer must keep their promises.
  */
-import type { LogRecord } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/disk-format.ts'
 import type { HistoryEvent } from '../../history/history.ts'
 import { Model, shared } from './shared.ts'
 

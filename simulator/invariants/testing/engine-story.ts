@@ -1,6 +1,6 @@
 /** Messages of the cores of an engine without a log, for histories written by hand. */
 import type { SessionAddress } from '../../../src/embedded/cluster/logless/core.ts'
-import type { LogRecord } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/disk-format.ts'
 import type { BullyMessage, BullyRecord, Candidate } from '../../../src/embedded/protocols/bully/types.ts'
 import type { PaxosRequest } from '../../../src/embedded/protocols/paxos/types.ts'
 import type { EngineRequest } from '../../history/history.ts'

@@ -1,5 +1,5 @@
 /** Entries and records for histories written by hand. */
-import type { LogRecord } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/disk-format.ts'
 import type { Entry } from '../../../src/embedded/protocols/raft/types.ts'
 import type { Command, SessionRequest } from '../../../src/embedded/protocols/registry/types.ts'
 import type { StoryProcess } from './story.ts'

@@ -3,7 +3,8 @@
  * and send messages, and the checker gets each event as in the simulated world.
  */
 import type { Exclusivity, LossReason } from '../../../src/contract/backend.ts'
-import type { LogRecord, ObservedState, PeerMessage } from '../../../src/embedded/cluster/wire/messages.ts'
+import type { LogRecord } from '../../../src/embedded/cluster/wire/disk-format.ts'
+import type { ObservedState, PeerMessage } from '../../../src/embedded/cluster/wire/messages.ts'
 import { timingPresets } from '../../../src/lease/timing.ts'
 import type { Entry, RaftMessage } from '../../../src/embedded/protocols/raft/types.ts'
 import type { SupportMessage } from '../../../src/embedded/protocols/support/types.ts'

@@ -5,7 +5,7 @@ import type { Clock } from '../../../seams/clock.ts'
 import type { Random } from '../../../seams/random.ts'
 import type { Storage } from '../../../seams/storage.ts'
 import { logRecords } from '../wire/codec.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 export function ramStorage({
   clock,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ProcessIdentity, Start } from '../../../seams/storage.ts'
-import type { PeerRecord } from '../wire/messages.ts'
+import type { PeerRecord } from '../wire/disk-format.ts'
 import { PeerIdentities } from './admission.ts'
 import { AdvertisedStarts } from './starts.ts'
 

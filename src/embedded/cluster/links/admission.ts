@@ -8,7 +8,7 @@
  * list the very start that this peer remembers among its own.
  */
 import type { ProcessIdentity, Start } from '../../../seams/storage.ts'
-import type { PeerRecord } from '../wire/messages.ts'
+import type { PeerRecord } from '../wire/disk-format.ts'
 import type { FailureKind } from '../../../errors/kinds.ts'
 
 /**

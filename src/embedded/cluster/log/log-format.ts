@@ -9,7 +9,7 @@
  */
 import { crc32 } from 'node:zlib'
 import { logRecords } from '../wire/codec.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 const MAGIC = Buffer.from('MANDATE\n')
 /** Version 2 gave each start a random run id. */

@@ -7,7 +7,7 @@ import { isMandateError } from '../../../errors.ts'
 import { encodeGroup, encodeHeader, encodeRecords, hasZeroSector, HEADER_BYTES } from './log-format.ts'
 import { missingBytes } from './durable-mark.ts'
 import { readLog, scanLog, type LogContents } from './log-recovery.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 const groups: readonly (readonly LogRecord[])[] = [
   [{ type: 'identity', cluster: 'test', peer: 'a', storageId: 'disk' }],

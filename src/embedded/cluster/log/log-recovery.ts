@@ -17,7 +17,7 @@ import {
   RECORD_HEADER_BYTES,
   type GroupHeader,
 } from './log-format.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 const WINDOW_BYTES = 1024 * 1024
 const TORN = 'an incomplete write'

@@ -29,7 +29,7 @@ import { makeFolder, openLog, rewriteLastGroup } from './log-files.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { corrupt, readLog, type LogContents } from './log-recovery.ts'
 import { diskError, LogWriter } from './log-writer.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import { isBlank, startsOf } from '../wire/folder-records.ts'
 
 const FILE_NAME = 'log'

@@ -1,7 +1,7 @@
 /** Sends batches to the thread that writes the log, and calls back in order. */
 import { Worker } from 'node:worker_threads'
 import { isMandateError, MandateError, messageOf } from '../../../errors.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import { codeOf } from './error-code.ts'
 import { encodeGroup, encodeHeader, encodeRecords } from './log-format.ts'
 import { logWorkerSource } from './log-worker.generated.ts'

@@ -1,7 +1,7 @@
 /** Keeps the directory of a peer small, by rewriting its log without the records that later ones have replaced. */
 import type { Storage } from '../../../seams/storage.ts'
 import { GROWTH, LOG_BYTES_MIN, STAGGER } from '../peer/compaction-rules.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 /** After a failure, such as a full disk, the log must grow by this factor before the next attempt. */
 const RETRY_GROWTH = 1.1

@@ -5,7 +5,7 @@ import type { Storage } from '../../../seams/storage.ts'
 import type { Transport } from '../../../seams/transport.ts'
 import type { Shape } from '../wire/shapes.ts'
 import type { BootstrapOptions } from '../membership/membership-options.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import type { PeerIdentity } from '../peer/peer-options.ts'
 import type {
   AnswerMessage,

@@ -1,7 +1,7 @@
 /** Reads the records of a directory, for an engine without a log. */
 import { MandateError } from '../../../errors.ts'
 import type { Shape } from '../wire/shapes.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import type { EngineName } from './core.ts'
 
 /** @throws DATA_CORRUPT for a record that this engine did not write */

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { Command } from '../../protocols/registry/types.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import type { PeerOptions } from '../peer/peer-options.ts'
 import { firstVoters } from './first-voters.ts'
 

@@ -3,7 +3,7 @@ import { MandateError } from '../../../errors.ts'
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import { isMembersChange } from '../../protocols/raft/log.ts'
 import { newestOfEach } from '../wire/folder-records.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import type { PeerOptions } from '../peer/peer-options.ts'
 import type { RecoveredPeer } from './recovery.ts'
 

@@ -4,7 +4,7 @@ import type { Entry, HardState, SnapshotBase } from '../../protocols/raft/types.
 import type { Withdrawal } from '../../protocols/support/types.ts'
 import type { RegistrySnapshot } from '../../protocols/registry/registry.ts'
 import type { Command } from '../../protocols/registry/types.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 
 export interface Snapshot {
   readonly base: SnapshotBase

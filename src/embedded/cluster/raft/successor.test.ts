@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { memoryDisk } from '../../../testing/memory-storage.ts'
 import { raftWorld } from '../../../../test/support/raft-world.ts'
 import type { PeerTap } from '../peer/peer-options.ts'
-import type { LogRecord } from '../wire/messages.ts'
+import type { LogRecord } from '../wire/disk-format.ts'
 import { startPeer } from './raft-engine.ts'
 
 it('a peer that takes over from another process votes once the cluster has let it in', async () => {

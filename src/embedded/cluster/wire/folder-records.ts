@@ -1,7 +1,7 @@
 /** Reads the records that Raft, Paxos and bully all write to a peer's data directory. */
 import type { PeerId } from '../../protocols/quorum/types.ts'
 import type { Start } from '../../../seams/storage.ts'
-import type { LogRecord, PeerRecord } from './messages.ts'
+import type { LogRecord, PeerRecord } from './disk-format.ts'
 
 /** The starts of the directory, oldest first. */
 export function startsOf(records: readonly LogRecord[]): readonly Start[] {

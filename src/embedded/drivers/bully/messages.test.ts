@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { decodeRecords, encodeRecords } from '../../cluster/log/log-format.ts'
-import type { LogRecord } from '../../cluster/wire/messages.ts'
+import type { LogRecord } from '../../cluster/wire/disk-format.ts'
 import type { Ballot, BullyRecord } from '../../protocols/bully/types.ts'
 import { engineWire } from '../../cluster/logless/logless-wire.ts'
 import { bullyMessages } from './messages.ts'

@@ -1,7 +1,7 @@
 /** The I/O of a peer or client of an embedded cluster, with real sockets and a real data directory. */
 import { credentialsOf } from '../../cluster/tcp/credentials.ts'
 import { logStorage } from '../../cluster/log/log-storage.ts'
-import type { LogRecord } from '../../cluster/wire/messages.ts'
+import type { LogRecord } from '../../cluster/wire/disk-format.ts'
 import type { PeerIdentity } from '../../cluster/peer/peer-options.ts'
 import { TcpConnection } from '../../cluster/tcp/tcp-connection.ts'
 import { tcpClient, tcpTransport } from '../../cluster/tcp/tcp-transport.ts'
