@@ -13,7 +13,7 @@ const unitMs = {
 } as const
 
 /** The longest delay of a Node.js timer. With a longer one, it fires at once. */
-const maxDurationMs = 2 ** 31 - 1
+export const TIMER_MAX_MS = 2 ** 31 - 1
 
 /** Reads a duration in Go's format, plus `d` for 24 hours: `1m0.5s` is 60500. Undefined for any other text. */
 export function durationMs(text: string): number | undefined {
@@ -28,7 +28,7 @@ export function durationMs(text: string): number | undefined {
 /** Reads a user's duration, which must be a whole number of ms that a timer can wait for. */
 export function parseDuration(text: string): Parsed<number> {
   const parsed = parseLongDuration(text)
-  if (!parsed.ok || parsed.value <= maxDurationMs) return parsed
+  if (!parsed.ok || parsed.value <= TIMER_MAX_MS) return parsed
   return { ok: false, problem: `'${text}' is too long: at most 596h (24d20h)` }
 }
 

@@ -1,11 +1,12 @@
 import { uptime } from 'node:os'
+import { TIMER_MAX_MS } from '../input/duration.ts'
 import type { Clock, Timer } from '../seams/clock.ts'
 import { anchors, elapsedSince } from './elapsed.ts'
 import type { ClockReadings, ClockStepPolicy } from './elapsed.ts'
 
 /** The functions of Node.js that the clock uses. Tests replace them. */
 export interface SystemTime extends ClockReadings {
-  /** It may fire early. `delayMs` is at most `MAX_TIMEOUT_MS`. */
+  /** It may fire early. `delayMs` is at most `TIMER_MAX_MS`. */
   setTimeout(fire: () => void, delayMs: number): unknown
   clearTimeout(handle: unknown): void
   /** Calls `run` in the next check phase of the event loop. */
@@ -22,9 +23,6 @@ export interface SystemClockOptions {
   readonly onClockStep?: ClockStepPolicy
   readonly time?: SystemTime
 }
-
-/** With a longer delay, setTimeout fires after 1 ms. */
-const MAX_TIMEOUT_MS = 2 ** 31 - 1
 
 /**
  * The clocks and timers of this machine. A suspend is noticed if the operating system reports it. If a virtual
@@ -101,7 +99,7 @@ function setTimer(time: SystemTime, delayMs: number, fire: () => void): Timer {
   let handle: unknown
   const arm = (): void => {
     const leftMs = Math.ceil(dueMs - time.monotonicMs())
-    handle = time.setTimeout(check, Math.min(Math.max(leftMs, 0), MAX_TIMEOUT_MS))
+    handle = time.setTimeout(check, Math.min(Math.max(leftMs, 0), TIMER_MAX_MS))
   }
   const check = (): void => {
     if (time.monotonicMs() < dueMs) arm()

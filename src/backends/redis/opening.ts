@@ -40,7 +40,7 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
   // A cluster of `ioredis` checks CLUSTER INFO after this event. If that check fails, it closes without an error.
   client.on('refresh', () => (closed = new Error('the cluster is not ready: see CLUSTER INFO')))
   client.on('node error', (error: unknown) => {
-    if (isRefusal(error)) refusal ??= error
+    if (isMisconfigured(error)) refusal ??= error
     else if (isRedisError(error, 'cannot-connect')) closed = nodeFailure(error)
   })
   return new Promise((resolve, reject) => {
@@ -57,7 +57,7 @@ export function opened(client: Client, lost: () => void): Promise<unknown> {
   })
 }
 
-const isRefusal = (error: unknown): boolean =>
+const isMisconfigured = (error: unknown): boolean =>
   isRedisError(error, 'wrong-login', 'no-permission', 'unknown-master')
 
 /**
@@ -66,7 +66,7 @@ const isRefusal = (error: unknown): boolean =>
  */
 function reasonOf(error: unknown, skipped: readonly unknown[] = []): unknown {
   const errors = skipped.filter(isError)
-  const reason = errors.find(isRefusal) ?? errors.at(-1) ?? error
+  const reason = errors.find(isMisconfigured) ?? errors.at(-1) ?? error
   if (isRedisError(error, 'no-sentinel'))
     return new Error(`All sentinels are unreachable. Last error: ${messageOf(reason)}`)
   return isRedisError(error, 'no-root-node') ? reason : error

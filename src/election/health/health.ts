@@ -1,4 +1,5 @@
 import type { BackendEnv } from '../../contract/backend.ts'
+import { TIMER_MAX_MS } from '../../input/duration.ts'
 import { unknownOption } from '../../input/unknown-options.ts'
 import { MandateError, formatValue } from '../../errors.ts'
 import type { HealthLog } from './health-log.ts'
@@ -41,7 +42,6 @@ export interface LoggedHealthSettings extends HealthSettings {
   readonly log: HealthLog
 }
 
-const DURATION_MAX_MS = 2 ** 31 - 1
 const COUNT_MAX = 1000
 
 /** Validates the options and fills in the defaults. @throws INVALID_OPTIONS */
@@ -64,8 +64,8 @@ export function healthSettings(given: unknown, option: string): HealthSettings {
       isMethod ? 'an arrow function that calls this method' : 'a function',
     )
   for (const [name, value] of Object.entries({ intervalMs, timeoutMs })) {
-    if (Number.isFinite(value) && value >= 1 && value <= DURATION_MAX_MS) continue
-    throw invalidOption(`${option}.${name}`, value, `1 to ${DURATION_MAX_MS} ms`)
+    if (Number.isFinite(value) && value >= 1 && value <= TIMER_MAX_MS) continue
+    throw invalidOption(`${option}.${name}`, value, `1 to ${TIMER_MAX_MS} ms`)
   }
   for (const [name, value] of Object.entries({ failures, successes })) {
     if (Number.isSafeInteger(value) && value >= 1 && value <= COUNT_MAX) continue
