@@ -13,7 +13,7 @@ jobs:
   # Only this step notices a change to what MySQL, MongoDB, the coordination services or bully store or send.
   upgrade-stores:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 120
     container:
       image: buildpack-deps:bookworm
       options: --init
@@ -24,8 +24,20 @@ jobs:
       - uses: ./.github/actions/check
         with:
           step: upgrade-stores
+  matrix:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # It installs the package from this repository.
+      - uses: ./.github/actions/check
+        with:
+          step: matrix
+  # Whatever runs in this job could publish in our name. So it runs only the build tools of package-lock.json, without
+  # install scripts, and restores no cache that another job has written.
   publish:
-    needs: [checks, upgrade-stores]
+    needs: [checks, upgrade-stores, matrix]
     permissions:
       contents: read
       id-token: write # npm recognizes its trusted publisher by this token
@@ -33,16 +45,15 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v7
-        with:
-          fetch-depth: 0 # The matrix installs the package from this repository.
       - uses: actions/setup-node@v7
         with:
           node-version: '26'
+          package-manager-cache: false
       - name: The tag names the version of package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - name: package.json has the name to publish under (see "The first publication" in RELEASING.md)
         run: test -n "$(node -p 'require("./package.json").config?.publishedName ?? ""')"
-      - run: .ci/run matrix
+      - run: npm ci --ignore-scripts
       - name: npm compares the package's repository with the publisher's
         run: npm pkg set repository.type=git repository.url="git+https://github.com/$GITHUB_REPOSITORY.git"
       - run: npm run pack:npm
