@@ -34,7 +34,13 @@ export declare function helper(): void;`,
 export interface Options extends Common {
     /** @internal */
     readonly driver?: Driver;
+    readonly logger?: Logger;
+    readonly onChange?: (state: State, name: string) => void;
 }
+interface Logger {
+    warn(line: string): void;
+}
+type State = { readonly is: 'open'; readonly at: number } | { readonly is: 'shut'; readonly at: number };
 export type Result = 'won' | 'lost';
 export interface Driver {
     open(): void;
@@ -62,6 +68,14 @@ export interface Driver {
     ['a further required parameter', 'options: Options', 'options: Options, name: string'],
     ['another type of an option', 'waitMs?: number', 'waitMs?: string'],
     ['an interface that no longer inherits', ' extends Common', ''],
+    ['a further required option', 'waitMs?: number;', 'waitMs?: number;\n    readonly retries: number;'],
+    ['a further method that a passed object needs', 'warn(line', 'error(): void;\n    warn(line'],
+    ['a further parent of a passed object', 'interface Logger', 'interface Logger extends Disposable'],
+    ['a wider result', " | 'lost'", " | 'lost' | undefined"],
+    ['a wider parameter of a callback', 'name: string)', 'name: string | undefined)'],
+    ['a wider parameter of a method of a passed object', 'line: string', 'line: string | Error'],
+    ['a wider member of one variant of a received union', 'at: number };', 'at: number | null };'],
+    ['a member that only one variant loses', "'shut'; readonly at: number", "'shut'"],
   ])('shows %s, which no later release may have', (_change, from, to) => {
     expect(reportAfter(from, to)).not.toBe(reportAfter('', ''))
     expect(lostBy(from, to)).not.toEqual([])
@@ -72,6 +86,10 @@ export interface Driver {
     ['a further value', " | 'lost'", " | 'tied' | 'lost'"],
     ['a further optional parameter', 'options: Options', 'options: Options, name?: string'],
     ['an option that takes more', 'waitMs?: number', 'waitMs?: number | string'],
+    ['an optional method of a passed object', 'warn(line', 'error?(): void;\n    warn(line'],
+    ['a further member of a received object', 'at: number };', 'at: number; readonly by: string };'],
+    ['a further variant of a received union', 'type State =', "type State = { readonly is: 'new' } |"],
+    ['a further overload', 'export declare function helper', 'export declare function connect'],
     ['a further export', '{ connect,', '{ helper, connect,'],
     ['other words for the same default', '@default 100', '@default 100, which suits most'],
   ])('shows %s, which a later release may have', (_change, from, to) => {

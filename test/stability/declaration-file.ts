@@ -142,7 +142,9 @@ const isNode = (value: unknown): value is ESTree.Node =>
 
 const isPrivate = (node: ESTree.Node): boolean => Reflect.get(node, 'accessibility') === 'private'
 
-function namesIn(declared: ESTree.Node): string[] {
+export const childrenOf = (node: ESTree.Node): ESTree.Node[] => Object.values(node).flat().filter(isNode)
+
+export function namesIn(declared: ESTree.Node): string[] {
   if (declared.type === 'VariableDeclaration') return declared.declarations.map(({ id }) => nameOf(id))
   const id: unknown = Reflect.get(declared, 'id')
   return isNode(id) ? [nameOf(id)] : []
