@@ -12,7 +12,7 @@ const isQuiet = process.env['npm_lifecycle_event'] === 'test'
 const hiddenWarnings = isQuiet ? ['MandateWarning', 'Warning'] : []
 
 /** What `npm test` leaves to `npm run test:all`: much computing, and processes whose timing needs a quiet machine. */
-const long = ['{src,simulator,test}/**/*.long.test.ts']
+const long = ['{src,simulator,playground,test}/**/*.long.test.ts']
 
 /** Small files that take long, because they run whole suites or models. */
 const SLOW_FILES = /(conformance|faults|-model|src\/backends\/(raft|paxos|bully))(\.long)?\.test\.ts$/
