@@ -12,7 +12,7 @@ import { MandateError, mandateErrorCodes } from '../../src/errors.ts'
 import { secretVariables } from '../../src/input/secrets.ts'
 
 const EXPERIMENTAL: readonly Setting[] = [settings.compat, ...Object.values(oldFlags)]
-const isStable = (setting: Setting): boolean => !EXPERIMENTAL.includes(setting)
+export const isStable = (setting: Setting): boolean => !EXPERIMENTAL.includes(setting)
 
 export function cliNames(): string[] {
   const ofCommands = commands

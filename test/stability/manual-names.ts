@@ -49,6 +49,12 @@ export function disagreements(lines: readonly string[], pages: Pages): string[] 
     ),
     ...differences('metric', [...listed('metric'), ...listed('label')], metricsIn(metrics)),
     ...undocumented('OpenTelemetry name', telemetry, codeIn(everywhere)),
+    ...differences('alert', listed('alert'), alertsIn(pages['operations/monitoring.md'])),
+    ...undocumented(
+      'field or event of the log',
+      [...listed('log-field'), ...listed('log-event')].map((line) => line.split(' ')[0]!),
+      codeIn(pages['operations/logs.md'] ?? ''),
+    ),
     ...unknown('variable', listed('variable'), everywhere.match(/\bMANDATE_[A-Z_]*[A-Z]\b/g) ?? []),
     ...unknown(
       'flag',
@@ -92,6 +98,9 @@ const isOfError = (line: string): boolean => /^[A-Z]/.test(line)
 /** Each as in `DISK_FULL 69`. */
 const exitCodesIn = (page = ''): string[] =>
   [...page.matchAll(/^### ([A-Z_]+)$[^]*?^Exit code (\d+)/gm)].map(([, error, code]) => `${error} ${code}`)
+
+const alertsIn = (page = ''): string[] =>
+  codeIn(page).filter((code) => /^Mandate(?!Error|Instrumentation|Warning)[A-Z]\w+$/.test(code))
 
 /** `mandate_token{election}` stands for a metric and its label. */
 function metricsIn(page: string): string[] {

@@ -133,8 +133,9 @@ function recordTelemetry(lines: Set<string>, declared: Set<string>): MandateInst
     lines.add(`${kind} ${name}`)
     for (const attribute of Object.keys(attributes)) lines.add(`${kind} ${name} ${attribute}`)
   }
-  const create = (name: string) => {
+  const create = (name: string, { unit }: { readonly unit: string }) => {
     declared.add(`opentelemetry ${name}`)
+    lines.add(`unit ${name} ${unit}`)
     const record = (_value: number, attributes: Attributes): void => use(name, attributes)
     return { add: record, record }
   }

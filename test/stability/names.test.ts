@@ -19,6 +19,7 @@ it.each([
   'exit-for DISK_FULL 69',
   'json status .jobs.isCommand',
   'metric mandate_token',
+  'alert MandateNoLeader',
   'label mandate_job_health job_name',
 ])("the manual and an earlier release's list both miss `%s` if it goes", (line) => {
   const rest = lines.filter((each) => each !== line)
@@ -35,6 +36,9 @@ it.each([
   'metric mandate_queue_length',
   'label mandate_token region',
   'opentelemetry mandate.queue.length',
+  'alert MandateQueueFull',
+  'log-field region string',
+  'log-event queued',
 ])('`%s` may be added, but needs a place in the manual', (line) => {
   expect(disagreements([...lines, line], pages)).toContainEqual(expect.stringContaining('the manual lacks'))
   expect(lostNames(lines, [...lines, line])).toEqual([])

@@ -44,7 +44,7 @@ const SINCE = {
   applications: '0.13.0',
   progress: '0.13.0',
   locks: '0.13.0',
-  promises: '1.0.0-rc.1',
+  reports: '1.0.0-rc.2',
 }
 
 export function has(version: string, feature: keyof typeof SINCE): boolean {
