@@ -147,7 +147,7 @@ function wayToRunAgain(report: JobReport): [advice: string, verb: string] {
     'retry',
   ]
   if (stopReason === 'abandoned')
-    return retry(`Its work may still be running, so restart ${replica} before you retry it`)
+    return retry(`Its work may still be running, so kill the process of ${replica} before you retry it`)
   return outcome === 'failed' && stopReason !== 'cancelled'
     ? retry('Fix the cause, then retry it')
     : retry('It may be half done, so check that it is safe to retry')

@@ -51,13 +51,14 @@ test.each(['shop', undefined])(
     const shop = fleet.application('a')
     shop.every('report', 5000, () => undefined)
     shop.loop('relay', fleet.holding('relay'))
+    shop.spread('tenants', ['acme'], (_, { lost }) => lost)
     await fleet.pass(MINUTE_MS)
     server.wipe()
     takeLocks(shop)
     await fleet.pass(LEASE_MS / 2)
 
     const found = await read(name)
-    expect(found).toMatchObject({ problems: [], elections: [], locks: [], isEmpty: false })
+    expect(found).toMatchObject({ problems: [], elections: [], spreads: [], locks: [], isEmpty: false })
     expect([found.text, found.page]).toEqual([expect.stringMatching(NOTE), expect.stringMatching(NOTE)])
     expect(found.text).not.toMatch(/no problems|prefix/)
     expect(found.page).toContain('<title>Waiting: locks and new leaders are held back until')
@@ -67,7 +68,7 @@ test.each(['shop', undefined])(
     expect(await status()).toMatchObject({ ok: true, heldBackUntil })
 
     await fleet.pass(3 * LEASE_MS)
-    expect((await read(name)).page).toContain('<title>All fine: 1 job, 1 loop, 2 held locks')
+    expect((await read(name)).page).toContain('<title>All fine: 1 job, 1 loop, 1 spread, 2 held locks')
     expect(await status()).not.toHaveProperty('heldBackUntil')
   },
 )

@@ -71,7 +71,7 @@ test.each<[string, Partial<JobReport>, string | undefined, RegExp]>([
   ['has failed', {}, 'retry', /Fix the cause.* starts from its beginning/],
   ['has failed at its last date', { nextTick: null, scheduleEnded: true }, 'retry', /keeps its tick/],
   ['was interrupted', { outcome: 'interrupted' }, 'retry', /half done.* starts from its beginning/],
-  ['was abandoned', { stopReason: 'abandoned' }, 'retry', /restart web-1 before you retry/],
+  ['was abandoned', { stopReason: 'abandoned' }, 'retry', /kill the process of web-1 before you retry/],
   ['never began', { outcome: 'missed', attempt: 0 }, 'trigger', /not the missed one/],
   ['belongs to another scheduler', { nextTick: null }, 'show', /Its scheduler/],
   ['will be retried', { retryAt: NOW_MS + 20_000 }, undefined, /retried in 20 s/],
