@@ -21,6 +21,10 @@ const EXCEPTIONS: Readonly<Record<string, readonly Exception[]>> = {
         'Only createMandate() read this member, which no page mentions. An internal one has replaced it.',
     },
     {
+      lost: /^(mysql|mongodb)\(\) is (only )?Backend$/,
+      reason: 'Each returns a Backend that also names its guard, and has no further public member.',
+    },
+    {
       lost: /^Lock\.name is (only )?string$/,
       reason: 'It has become a getter, so `{ ...lock }` lacks it. The changelog has a step for that.',
     },

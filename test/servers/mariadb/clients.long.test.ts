@@ -273,7 +273,8 @@ describe('mysql()', () => {
   })
 })
 
-describe('the guard in the documentation', () => {
+// The manual of 1.0.0-rc.2 printed this statement, so programs have a copy of it.
+describe('a check that reads the tables itself', () => {
   const holds = async (connection: Connection, { electionName, token }: Leadership): Promise<boolean> => {
     await connection.beginTransaction()
     const [held] = await connection.query(
