@@ -235,7 +235,9 @@ export class Scene {
     const observer = new Observer(this.#stage, { ...this.#store, reader }, this.name)
     const { stdout } = await this.#stage.finish(['status', this.name, '--json'], reader)
     expect(JSON.parse(stdout)).toMatchObject({ problems: [], heldBackUntil: expect.any(Number) as unknown })
-    await eventually(async () => expect(await observer.get('/ui')).toMatch(/<title>Waiting: .* until .* UTC/))
+    await eventually(async () =>
+      expect(await observer.get('/ui')).toMatch(/data-key="wait">[^<]* until [^<]* UTC/),
+    )
     await observer.tells(this.name, FINE)
   }
 
