@@ -28,6 +28,11 @@ const EXCEPTIONS: Readonly<Record<string, readonly Exception[]>> = {
       lost: /^Lock\.name is (only )?string$/,
       reason: 'It has become a getter, so `{ ...lock }` lacks it. The changelog has a step for that.',
     },
+    {
+      lost: /^(mongodb|mysql)\(\) is (only )?Backend$/,
+      reason:
+        'The result is a subtype of Backend, which gives an application its guard. The changelog has a step for that.',
+    },
   ],
 }
 
