@@ -25,6 +25,10 @@ const EXCEPTIONS: Readonly<Record<string, readonly Exception[]>> = {
       reason: 'Each returns a Backend that also names its guard, and has no further public member.',
     },
     {
+      lost: /^postgres<0> is PostgresDatabase$/,
+      reason: 'The constraint only repeated the type of `database` in PostgresOptions, which still applies.',
+    },
+    {
       lost: /^Lock\.name is (only )?string$/,
       reason: 'It has become a getter, so `{ ...lock }` lacks it. The changelog has a step for that.',
     },
