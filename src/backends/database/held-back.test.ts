@@ -89,6 +89,18 @@ describe.each([
   })
 })
 
+it('begins the work of many locks that were held back with a few requests', async () => {
+  const { server, start, within } = scene()
+  const process = start('a', LEASE_MS)
+  const shop = createMandate({ name: 'shop', backend: process.backend, logger: false })
+  await within(2 * LEASE_MS, shop.acquireLock('own'))
+  server.promote(0)
+  const calls = Array.from({ length: 100 }, (_, index) => shop.acquireLock(`order:${index}`))
+  await within(2 * LEASE_MS, Promise.all(calls))
+  expect(process.requests.filter((each) => each === 'publish').length).toBeOneOf([1, 2, 3, 4])
+  expect([...server.rows.values()].filter(({ metadata }) => metadata?.includes(HELD_BACK_KEY))).toEqual([])
+})
+
 it('does not report a winner that is held back as a living rival', async () => {
   const { clock, server, start, lead } = scene()
   const [a, b] = [start('a'), start('b')]

@@ -39,7 +39,7 @@ const VALUES: Record<keyof Statements | 'frozen', readonly unknown[] | string> =
   join: ['b', 'other', 10_000, 10_000],
   free: ['session', json([held, free, { name: 'new', token: 0 }])],
   resigned: ['session', json([held])],
-  publish: ['held', 5, 'session', '{}'],
+  publish: ['session', json([{ ...held, metadata: '{}' }])],
   swap: [json({ memo: 'new', other: 'new' }), json({ memo: 'old', other: 'old' }), json({ memo: 'notice' })],
   swapIfVacant: ['free', 'memo', 'old', 'new', 'notice'],
   put: [json([free])],
