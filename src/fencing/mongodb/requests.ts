@@ -94,7 +94,8 @@ export class GuardRequests {
    * session's further writes would succeed, outside of any transaction. Never rejects.
    */
   async spoilTransaction(): Promise<void> {
-    const document = { _id: randomUUID() }
+    // If the transaction has ended by then, the document is stored, and swept like any old mark.
+    const document = { _id: { election: '', id: randomUUID() }, at: new Date() }
     const insert = { insert: this.#collections.sessions, documents: [document, document] }
     await this.#send(insert, this.#session).catch(() => undefined)
   }
