@@ -1,6 +1,8 @@
 // `mongoose.mjs URL`: plays the manual's sales with Mongoose. The first holder loses its lock between its read and its
 // write, and goes on once its successor has read too.
 import assert from 'node:assert/strict'
+import { once } from 'node:events'
+import { connect, createServer } from 'node:net'
 import { createMandate } from 'mandate'
 import { mongodb } from 'mandate/mongodb'
 import mongoose from 'mongoose'
@@ -15,11 +17,29 @@ const seats = mongoose.model(
 )
 await Promise.all([Sale.init(), seats.init()])
 
+/** Another way to the server, which can be cut. */
+async function link() {
+  const { hostname, port } = new URL(url)
+  const sockets = []
+  const listener = createServer((client) => {
+    const server = connect(Number(port), hostname)
+    for (const socket of [client, server]) sockets.push(socket.on('error', () => undefined))
+    client.pipe(server).pipe(client)
+  })
+  await once(listener.listen(0, hostname), 'listening')
+  function cut() {
+    listener.close()
+    for (const socket of sockets) socket.destroy()
+  }
+  return { url: url.replace(`:${port}`, `:${listener.address().port}`), cut }
+}
+
 for (const [sale, model] of [
   [withGuard, Sale],
   [withField, seats],
 ]) {
-  const [former, successor] = [url, mongoose.connection.db].map((database) =>
+  const way = await link()
+  const [former, successor] = [way.url, mongoose.connection.db].map((database) =>
     mongodb({ database, leaseMs: 5000 }),
   )
   const sell = (backend, buyer, pause) => {
@@ -28,7 +48,7 @@ for (const [sale, model] of [
   }
   const [firstHasRead, secondHasRead] = [Promise.withResolvers(), Promise.withResolvers()]
   const first = sell(former, 'first', async () => {
-    await former.close()
+    way.cut()
     firstHasRead.resolve()
     await secondHasRead.promise
   })
@@ -36,6 +56,5 @@ for (const [sale, model] of [
   await firstHasRead.promise
   await sell(successor, 'second', () => (secondHasRead.resolve(), refused))
   assert.deepEqual(await model.distinct('buyer'), ['second'])
-  await successor.close()
 }
 process.exit()

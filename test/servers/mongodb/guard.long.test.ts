@@ -1,10 +1,13 @@
 /** What is particular to MongoDB's guard. `guard-cases.long.test.ts` has the cases that all guards share. */
+import { rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { inspect } from 'node:util'
 import type * as Mongodb from 'mongodb'
 import { Db, MongoClient, type ClientSession } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { MongodbTable } from '../../../src/backends/mongodb/table.ts'
 import { fenceOf } from '../../../src/fencing/index.ts'
+import { newFolder } from '../lone-server.ts'
 import { MongoServers } from '../mongodb.ts'
 import { oldest } from '../oldest-client.ts'
 import { call, tableEnv } from '../table-rules.ts'
@@ -161,6 +164,30 @@ it('says why it has to wait if the strict Stable API rules out killSessions', as
   await expect.poll(() => inspect(own.reports), SLOWLY).toMatch(/may not end.*serverApi\.strict/)
   await leaked.commitTransaction()
   expect(await next).toEqual(['slow'])
+})
+
+it('needs only readWrite, and says why it has to wait for the transaction of another user', async () => {
+  const folder = newFolder('mongodb-key')
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  writeFileSync(join(folder, 'key'), 'secretOfTheSet', { mode: 0o600 })
+  const guarded = await MongoServers.replicaSet(1, '--keyFile', join(folder, 'key'))
+  onTestFinished(() => guarded.close())
+  const urlFor = (user: string, database = 'shop') =>
+    `mongodb://${user}:hunter2@${guarded.address}/${database}`
+  await guarded.first.run({ createUser: 'root', pwd: 'hunter2', roles: ['root'] })
+  await using admin = new MongoClient(urlFor('root', 'admin'))
+  for (const user of ['ann', 'bob'])
+    await admin.db('shop').command({ createUser: user, pwd: 'hunter2', roles: ['readWrite'] })
+  await using ann = await replica(urlFor('ann'), { prefix: 'users', leaseMs: 5000 })
+  await using bob = await replica(urlFor('bob'), { prefix: 'users', leaseMs: 5000 })
+
+  const leak = (name: string) => ann.shop.lock(name, (lock) => ann.open(lock, name), PATIENTLY)
+  const [spared] = await Promise.all([leak('spared'), leak('aborted')])
+  const next = bob.shop.lock('spared', bob.buyers, PATIENTLY)
+  await ann.shop.lock('aborted', () => undefined, { waitMs: 45_000 })
+  await expect.poll(() => inspect(bob.reports), SLOWLY).toMatch(/may not end.*same user/)
+  await spared.commitTransaction()
+  expect(await next).toEqual(['spared'])
 })
 
 it('throws UNSUPPORTED on a standalone server, and leaves the lock free', async () => {
