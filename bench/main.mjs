@@ -14,7 +14,7 @@ const benchmarks = {
   distant: { about: 'the gap after a stop, 10 ms from the store', seconds: 100 },
   restart: { about: 'how soon a killed replica works again', seconds: 100 },
   databases: { about: 'winning and releasing many elections, and their memory', seconds: 70 },
-  fencing: { about: 'fenced transactions beside plain and hand-written ones', seconds: 60 },
+  fencing: { about: 'fenced transactions beside plain and hand-written ones', seconds: 110 },
   locks: { about: 'locks per second beside other libraries, free, hot, fenced and in lists', seconds: 400 },
   jobs: { about: 'scheduled jobs beside job queues and on many replicas', seconds: 420 },
   triggers: { about: 'how soon a trigger returns and its work starts, beside job queues', seconds: 140 },

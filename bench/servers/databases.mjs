@@ -1,4 +1,4 @@
-// Databases on loopback. PostgreSQL and MariaDB flush to disk as they do by default, and Redis keeps nothing.
+// Databases on loopback. They flush to disk as they do by default, except for Redis, which keeps nothing.
 // `disconnect` makes the server close the connections from some ports, and resolves with the instant of that request.
 import { execFile } from 'node:child_process'
 import { chownSync } from 'node:fs'
@@ -51,7 +51,7 @@ export async function postgres({ connections = 300 } = {}) {
   return { port, url, close, disconnect }
 }
 
-export async function mysql() {
+export async function mysql({ flushes = true } = {}) {
   const cwd = folderOfUser()
   const options = ['--no-defaults', ...flags({ datadir: folderOfUser(), tmpdir: cwd })]
   const { program, args, env } = await newMariadb(installed('mariadb'), { options, cwd, ...user })
@@ -62,13 +62,35 @@ export async function mysql() {
     await (await createConnection(url)).end()
     return true
   }
-  const network = flags({
+  const settings = flags({
     port,
     'bind-address': '127.0.0.1',
     socket: `${cwd}/socket`,
     'skip-name-resolve': 1,
+    'innodb-flush-log-at-trx-commit': Number(flushes),
   })
-  return { port, url, close: await serve(program, [...args, ...network], { ...user, cwd, env, isReady }) }
+  return { port, url, close: await serve(program, [...args, ...settings], { ...user, cwd, env, isReady }) }
+}
+
+/** A replica set of one, because a standalone server has no transactions. */
+export async function mongodb({ flushes = true } = {}) {
+  const { programs } = installed('mongodb')
+  const [port] = await freePorts(1)
+  const url = `mongodb://127.0.0.1:${port}/app?directConnection=true`
+  const { MongoClient } = await import('mongodb')
+  const members = [{ _id: 0, host: `127.0.0.1:${port}` }]
+  const isReady = async () => {
+    await using client = new MongoClient(url, { serverSelectionTimeoutMS: 1000 })
+    const admin = client.db('admin')
+    const { setName, isWritablePrimary } = await admin.command({ hello: 1 })
+    if (setName === undefined)
+      await admin.command({
+        replSetInitiate: { _id: 'bench', members, writeConcernMajorityJournalDefault: flushes },
+      })
+    return isWritablePrimary
+  }
+  const args = flags({ port, bind_ip: '127.0.0.1', dbpath: temporaryFolder(), replSet: 'bench' })
+  return { port, url, close: await serve(programs.mongod, [...args, '--nounixsocket'], { isReady }) }
 }
 
 export async function redis() {

@@ -1,7 +1,7 @@
 // For each backend: its name in a table, how its server starts, the least options that reach that server, and the
 // default lease. A store that `expiresLate` may keep a session well beyond its lease.
 import { consul, etcd, zookeeper } from './coordinators.mjs'
-import { mysql, postgres, redis } from './databases.mjs'
+import { mongodb, mysql, postgres, redis } from './databases.mjs'
 import { kubernetes } from './kubernetes.mjs'
 
 const database = (url) => ({ database: url })
@@ -10,6 +10,7 @@ export const stores = {
   postgres: { title: 'PostgreSQL', start: postgres, options: database, leaseMs: 10_000 },
   mysql: { title: 'MariaDB', start: mysql, options: database, leaseMs: 10_000 },
   redis: { title: 'Redis', start: redis, options: database, leaseMs: 10_000 },
+  mongodb: { title: 'MongoDB', start: mongodb, options: database, leaseMs: 10_000 },
   etcd: { title: 'etcd', start: etcd, options: (url) => ({ endpoints: [url] }), leaseMs: 5000 },
   consul: {
     title: 'Consul',

@@ -1,13 +1,11 @@
-// A leader that runs transactions with one INSERT on all connections of its pool.
+// A leader that runs transactions with one INSERT on all connections of its pool for PostgreSQL.
 import { readFileSync } from 'node:fs'
 import { createElection } from 'mandate'
 import { postgresGuard } from 'mandate/fencing'
 import { postgres } from 'mandate/postgres'
 import pg from 'pg'
-import { now } from '../harness/figures.mjs'
-import { serveTasks } from '../harness/processes.mjs'
+import { CONNECTIONS, serveContenders } from './contenders.mjs'
 
-const CONNECTIONS = 16
 const { url, direct } = JSON.parse(process.argv[2])
 
 // Waiting for the disk would hide the differences.
@@ -74,18 +72,4 @@ function cpuMs() {
   return serverPids.reduce((sum, pid) => sum + nanosecondsOf(pid) / 1e6, (user + system) / 1000)
 }
 
-async function run({ name: contender, ms }) {
-  const before = { roundTrips, cpuMs: cpuMs(), at: now() }
-  let count = 0
-  async function repeat() {
-    for (; now() < before.at + ms; count++) await contenders[contender]()
-  }
-  await Promise.all(Array.from({ length: CONNECTIONS }, repeat))
-  return {
-    perSecond: (1000 * count) / (now() - before.at),
-    roundTrips: (roundTrips - before.roundTrips) / count,
-    cpuMs: (cpuMs() - before.cpuMs) / count,
-  }
-}
-
-serveTasks({ contenders: async () => Object.keys(contenders), run })
+serveContenders(contenders, () => ({ roundTrips, cpuMs: cpuMs() }))
