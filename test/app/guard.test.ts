@@ -76,6 +76,12 @@ test("MySQL's statement has no text of a fence that could end a string or be a p
   expect(sql).not.toMatch(/[;?$\\]|:a/)
 })
 
+test('a backend without a type, as from JavaScript, has the statement of its guard', async () => {
+  const backend: ReturnType<typeof JSON.parse> = postgres({ database, prefix: 'ops.mandate' })
+  await using shop = createMandate({ ...options, backend })
+  expect(shop.guard.sql(fence)).toBe(ofPrefix)
+})
+
 test('without a guard, reading it throws, so that `guard?.check()` cannot pass', async () => {
   await using shop = createMandate({ ...options, backend: memory() })
   expectTypeOf(shop).not.toHaveProperty('guard')
