@@ -1,4 +1,6 @@
 /** Postgres.js with a list of hosts. The table of connections has a first host that is silent or closes. */
+import { once } from 'node:events'
+import { createServer, type AddressInfo } from 'node:net'
 import postgresJs from 'postgres'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { postgres } from '../../../src/backends/postgres.ts'
@@ -17,6 +19,16 @@ beforeAll(async () => {
 })
 afterAll(() => Promise.all([primary.close(), readOnly.close()]))
 
+/** The address of a server that answers each login as PostgreSQL does during its recovery. */
+async function startingUp(): Promise<string> {
+  const error = Buffer.from('E\0\0\0\0SFATAL\0C57P03\0Mthe database system is starting up\0\0')
+  error.writeUInt32BE(error.length - 1, 1)
+  const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.end(error)))
+  onTestFinished(() => void server.close())
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  return `127.0.0.1:${(server.address() as AddressInfo).port}`
+}
+
 describe.for([
   ['Postgres.js', postgresJs],
   ['the oldest Postgres.js', oldest<typeof postgresJs>('postgres')],
@@ -33,6 +45,11 @@ describe.for([
     onTestFinished(() => closing.close())
     const hosts = [refusing, closing.address, readOnly.address, primary.address]
     const election = electionOn(hosts, { target_session_attrs: 'read-write' })
+    expect((await election.campaign()).isValid()).toBe(true)
+  })
+
+  it('passes a host that is starting up', async () => {
+    const election = electionOn([await startingUp(), primary.address])
     expect((await election.campaign()).isValid()).toBe(true)
   })
 
