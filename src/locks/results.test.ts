@@ -58,6 +58,8 @@ it('any other result passes without a warning', async () => {
     new Map().keys(),
     [{ id: 1 }, null],
     strictConfig,
+    [new Proxy({}, { get: () => expect.unreachable() })],
+    { exitCode: null, signalCode: null },
   ]
   for (const result of results) {
     const call = shop.lock('x', () => result).then((value) => value === result)
@@ -82,4 +84,11 @@ it('a name of the type `any` is one name, as is that of a wrapper', async () => 
   expectTypeOf<Parameters<Mandate['lock']>[0]>().toEqualTypeOf<string>()
   expect(held.name).toBe('x')
   await fleet.settle(held.release(), 100)
+})
+
+it('a long result is not read to its end while the lock is held', async () => {
+  const fleet = testFleet()
+  const rows = Object.defineProperty(Array.from({ length: 1000 }), 999, { get: () => expect.unreachable() })
+  const call = fleet.application('a').lock(['x', 'y'], () => rows)
+  expect(await fleet.settle(call, 100)).toBe(rows)
 })

@@ -20,6 +20,6 @@ function isObservable(value: object): boolean {
 }
 
 /** A Proxy may throw at an unknown key, as a validated configuration does, or answer every key, as a mock does. */
-function memberOf(value: object, key: PropertyKey): unknown {
-  return key in value ? Reflect.get(value, key) : undefined
+export function memberOf(value: unknown, key: PropertyKey): unknown {
+  return typeof value === 'object' && value !== null && key in value ? Reflect.get(value, key) : undefined
 }
