@@ -26,13 +26,9 @@ export class HeldList implements LockList {
    * @throws INVALID_OPTIONS
    */
   get token(): never {
-    const expected = 'one of `list.locks`, because each name has its own token'
+    const expected = '`list.locks[i].token`, because each name has its own token'
     const details = { option: 'token', value: REDACTED, expected }
-    throw new MandateError(
-      'INVALID_OPTIONS',
-      `a list of locks has no token: read that of ${expected}`,
-      details,
-    )
+    throw new MandateError('INVALID_OPTIONS', `a list of locks has no token: read ${expected}`, details)
   }
 
   get signal(): AbortSignal {
