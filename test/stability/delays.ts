@@ -25,8 +25,7 @@ export async function delays(): Promise<string[]> {
 /** The times that the job's record announces, which leave out the head start of other replicas. */
 async function ofJob(): Promise<number[]> {
   const cluster = testCluster({ leaseMs: 600_000 })
-  const logger = { info: () => undefined, warn: () => undefined }
-  const shop = createMandate({ name: 'shop', backend: cluster.process('a').backend, logger })
+  const shop = createMandate({ name: 'shop', backend: cluster.process('a').backend })
   let attempts = 0
   const fail = (): never => {
     throw new Error(`failure ${++attempts}`)

@@ -21,10 +21,6 @@ const EXCEPTIONS: Readonly<Record<string, readonly Exception[]>> = {
         'Only createMandate() read this member, which no page mentions. An internal one has replaced it.',
     },
     {
-      lost: /^(mysql|mongodb)\(\) is (only )?Backend$/,
-      reason: 'Each returns a Backend that also names its guard, and has no further public member.',
-    },
-    {
       lost: /^postgres<0> is PostgresDatabase$/,
       reason: 'The constraint only repeated the type of `database` in PostgresOptions, which still applies.',
     },
