@@ -17,6 +17,7 @@ const ILLEGAL_OPERATION = 20
 const NAMESPACE_EXISTS = 48
 const INVALID_NAMESPACE = 73
 const WRITE_CONFLICT = 112
+const NO_SUCH_TRANSACTION = 251
 const DUPLICATE_KEY = 11_000
 const NOT_PRIMARY = [10_107, 13_435, 13_436]
 const STEPPING_DOWN = [91, 189, 11_600, 11_602]
@@ -59,6 +60,17 @@ export const isRefusal = (error: unknown): boolean =>
 /** A standalone server refuses the first command of a transaction. The driver may wrap that in advice about retries. */
 export const lacksTransactions = (error: unknown): boolean =>
   [error, Reflect.get(Object(error), 'originalError')].some((each) => codeOf(each) === ILLEGAL_OPERATION)
+
+/** After this answer to one of its commands, a transaction cannot commit. */
+export const endsTransaction = (error: unknown): boolean =>
+  [DUPLICATE_KEY, WRITE_CONFLICT, NO_SUCH_TRANSACTION].some((code) => code === codeOf(error)) ||
+  lacksTransactions(error)
+
+/** The driver's `withTransaction()` repeats its function after such an error. */
+export function isTransient(error: unknown): boolean {
+  const labels: unknown = Reflect.get(Object(error), 'errorLabels')
+  return Array.isArray(labels) && labels.includes('TransientTransactionError')
+}
 
 /** Before MongoDB 7, creating a collection fails if it exists. */
 export function unlessExisting(error: Error): void {

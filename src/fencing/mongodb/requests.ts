@@ -1,7 +1,13 @@
 /** The commands of one check. Like those of the backend, they inherit no preference or concern from the client. */
 import { randomUUID } from 'node:crypto'
 import { fieldsOf, textIn, type Fields } from '../../clients/foreign-data.ts'
-import { errorOf, failureOf, isFailover, type WriteError } from '../../clients/mongodb/failures.ts'
+import {
+  endsTransaction,
+  errorOf,
+  failureOf,
+  isFailover,
+  type WriteError,
+} from '../../clients/mongodb/failures.ts'
 import { SETTINGS, STORE, type Collections } from '../../clients/mongodb/layout.ts'
 import type { MarkDocument } from '../../clients/mongodb/marks.ts'
 import type { Fence } from '../guard.ts'
@@ -91,13 +97,14 @@ export class GuardRequests {
 
   /**
    * Makes the server abort the transaction, by inserting a document twice. After the driver's `abortTransaction()`, the
-   * session's further writes would succeed, outside of any transaction. Never rejects.
+   * session's further writes would succeed, outside of any transaction. Resolves with whether the server has confirmed
+   * the abort, and never rejects.
    */
-  async spoilTransaction(): Promise<void> {
+  async spoilTransaction(): Promise<boolean> {
     // If the transaction has ended by then, the document is stored, and swept like any old mark.
     const document = { _id: { election: '', id: randomUUID() }, at: new Date() }
     const insert = { insert: this.#collections.sessions, documents: [document, document] }
-    await this.#send(insert, this.#session).catch(() => undefined)
+    return this.#send(insert, this.#session).then(() => false, endsTransaction)
   }
 
   #deleting(marks: readonly NewMark[]): object {

@@ -10,4 +10,17 @@ export interface DriverSession extends MongodbSession {
   /** Each transaction has an object of its own. It `isStarting` until its first operation has been sent. */
   readonly transaction?: { readonly isStarting?: boolean; readonly state?: string }
   once(event: 'ended', listener: () => void): unknown
+  startTransaction(): void
+  endSession(): Promise<unknown>
+}
+
+/** Aborts the transaction, and makes the driver refuse all further operations of the session. Never rejects. */
+export async function endSession(session: DriverSession): Promise<void> {
+  try {
+    await session.endSession()
+    // Newer drivers abort again in `withTransaction()`. Without a transaction that fails, and hides the check's error.
+    session.startTransaction()
+  } catch {
+    // Older drivers refuse that start, and do not need it.
+  }
 }

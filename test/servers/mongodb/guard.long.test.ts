@@ -2,7 +2,7 @@
 import { rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { inspect } from 'node:util'
-import type * as Mongodb from 'mongodb'
+import * as Mongodb from 'mongodb'
 import { Db, MongoClient, type ClientSession } from 'mongodb'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { MongodbTable } from '../../../src/backends/mongodb/table.ts'
@@ -12,7 +12,7 @@ import { MongoServers } from '../mongodb.ts'
 import { oldest } from '../oldest-client.ts'
 import { call, tableEnv } from '../table-rules.ts'
 import { playGuardRules } from './guard-rules.ts'
-import { PATIENTLY, replica } from './guarded.ts'
+import { PATIENTLY, replica, type Replica } from './guarded.ts'
 
 const SLOWLY = { timeout: 30_000 }
 
@@ -34,6 +34,10 @@ describe('with the oldest driver', () => {
     await using own = await replica(server.url, { prefix: 'old_url', Client, database: server.url })
     await using lock = await own.shop.acquireLock('seat', PATIENTLY)
     await expect(own.open(lock, 'a')).rejects.toMatchObject({ details: { option: 'database' } })
+    expect([await own.carryOn(own.begin(), lock, 'ignored'), await own.buyers()]).toEqual([
+      'INVALID_OPTIONS',
+      [],
+    ])
   })
 })
 
@@ -96,6 +100,67 @@ it.each([
   })
   expect(await own.carryOn(own.begin(), fence, 'stale')).toBe('LEADERSHIP_LOST')
   expect(await own.buyers()).toEqual([])
+})
+
+describe.each([
+  ['newest', MongoClient],
+  ['oldest', oldest<typeof Mongodb>('mongodb').MongoClient],
+])('if the insert that aborts a transaction is not sent, the %s driver', (age, Client) => {
+  /** Fails each command whose name is in `errors` once, after sending it if it is `sent`. */
+  function failCommands({ client }: Replica, errors: Record<string, Error>, sent?: string): void {
+    const prototype: Db = Object.getPrototypeOf(client.db())
+    const original = prototype.command
+    const spy = vi.spyOn(prototype, 'command').mockImplementation(async function (
+      this: Db,
+      command,
+      options,
+    ) {
+      const name = Object.keys(command)[0]!
+      const error = options?.session && errors[name]
+      if (!error) return original.call(this, command, options)
+      delete errors[name]
+      if (name === sent) await original.call(this, command, options)
+      throw error
+    })
+    onTestFinished(() => spy.mockRestore())
+  }
+  const insert = new Error('the pool is full')
+  function transient(): Error {
+    const { MongoNetworkError } = age === 'oldest' ? oldest<typeof Mongodb>('mongodb') : Mongodb
+    const error = new MongoNetworkError('the connection has closed')
+    error.addErrorLabel('TransientTransactionError')
+    return error
+  }
+
+  it('commits nothing after an ignored error, and reports one that is not ignored', async () => {
+    await using own = await replica(server.url, { prefix: `unsent_${age}`, Client })
+    const stale = await own.shop.lock('seat', (lock) => lock, PATIENTLY)
+    await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+    const errors: Record<string, Error> = { insert }
+    failCommands(own, errors)
+    expect(await own.carryOn(own.begin(), stale, 'stale')).toBe('LEADERSHIP_LOST')
+    Object.assign(errors, { insert, delete: transient() })
+    await own.carryOn(own.begin(), lock, 'unchecked')
+    Object.assign(errors, { insert })
+    const refused = own.client
+      .startSession()
+      .withTransaction((session) => own.shop.guard.check(session, stale))
+    await expect(refused).rejects.toMatchObject({ code: 'LEADERSHIP_LOST' })
+    expect([errors, await own.buyers()]).toEqual([{}, []])
+  })
+
+  it('still repeats the transaction after a transient error', async () => {
+    await using own = await replica(server.url, { prefix: `repeated_${age}`, Client })
+    await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+    failCommands(own, { insert, delete: transient() }, 'delete')
+    let attempt = 0
+    await own.client.startSession().withTransaction(async (session) => {
+      attempt++
+      await own.shop.guard.check(session, lock)
+      await own.orders.insertOne({ buyer: `attempt ${attempt}` }, { session })
+    })
+    expect(await own.buyers()).toEqual(['attempt 2'])
+  })
 })
 
 it('stores the mark with a majority, and reads a state that is no older', async () => {
