@@ -185,7 +185,7 @@ describe('the work of a list', () => {
     const { fleet, shops } = await threeReplicas()
     const work = (list: LockList): string[] => {
       expect(() => fenceOf(list as never)).toThrow(/each name has its own token/)
-      expect(() => Reflect.get(list, 'token')).toThrow(/`list.locks`/)
+      expect(() => Reflect.get(list, 'token')).toThrow('list.locks[i].token')
       return list.locks.map(({ name }) => name)
     }
     expect(await fleet.settle(shops[0].lock(['b', 'a', 'b'], work), 50)).toEqual(['b', 'a', 'b'])
