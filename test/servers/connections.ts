@@ -58,13 +58,21 @@ export function testConnections({ start, clients, takesServerName = false }: Sto
   })
   afterAll(() => started.disposeAsync())
 
-  describe.concurrent.for(Object.entries(clients))('%s', ([, connectTo]) => {
+  function targetOf({ address }: FaultProxy, atEnd: Target['atEnd'], servername?: string): Target {
+    return {
+      address,
+      caFile: files.caFile,
+      tls: { ca: readFileSync(files.caFile, 'utf8'), servername },
+      atEnd,
+    }
+  }
+
+  describe.concurrent.for(Object.entries(clients))('%s', ([name, connectTo]) => {
     async function open({ onTestFinished }: TestContext, servername?: string) {
       const atEnd: Target['atEnd'] = (cleanUp) => onTestFinished(async () => void (await cleanUp()))
       const network = await FaultProxy.to(address)
       atEnd(() => network.close())
-      const tls = { ca: readFileSync(files.caFile, 'utf8'), servername }
-      const write = await connectTo({ address: network.address, caFile: files.caFile, tls, atEnd })
+      const write = await connectTo(targetOf(network, atEnd, servername))
       return { network, write: (limitMs = 30_000) => write(AbortSignal.timeout(limitMs)) }
     }
 
@@ -79,6 +87,28 @@ export function testConnections({ start, clients, takesServerName = false }: Sto
       network.silenceOpen()
       await vi.waitFor(() => write(6000), 60_000)
     })
+
+    if (/^(a URL|the backend)$/.test(name))
+      it('leaves no connection open, at whichever point of its start it is closed', async (context) => {
+        const network = await FaultProxy.to(address)
+        context.onTestFinished(() => network.close())
+        // The delay keeps the request in flight while the backend closes.
+        network.delay(2)
+        for (let pieces = 1, hasWritten = false; !hasWritten; pieces++) {
+          await using ending = new AsyncDisposableStack()
+          const write = await connectTo(
+            targetOf(network, (end) => ending.defer(async () => void (await end()))),
+          )
+          const stop = new AbortController()
+          let sent = 0
+          network.blackHoleFrom(() => (++sent === pieces && stop.abort(), false))
+          hasWritten = await write(stop.signal).then(
+            () => true,
+            (error: unknown) => (stop.signal.aborted ? false : Promise.reject(error)),
+          )
+        }
+        await vi.waitFor(() => expect(network.connections).toBe(0), 60_000)
+      })
 
     if (!takesServerName) return
     it("checks the certificate against an IP address that is given as the server's name", async (context) => {

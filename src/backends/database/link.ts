@@ -49,6 +49,8 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   /** Abandons the connection if `signal` aborts before there is an answer, or if `send` calls `abandon`. */
   async run<T>(signal: AbortSignal, send: (open: Open, abandon: () => void) => Promise<T>): Promise<T> {
+    // A request may have several statements. `close` aborts it, and the later ones must not open a new connection.
+    signal.throwIfAborted()
     const { clock } = this.#options
     const askedMs = clock.monotonicMs()
     const connection = (this.#connection ??= this.#connect())
