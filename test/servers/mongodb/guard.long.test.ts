@@ -175,6 +175,30 @@ it('stores the mark with a majority, and reads a state that is no older', async 
   })
 })
 
+it('looks for the marks of all bids at once, until it has seen a mark', async () => {
+  await using own = await replica(server.url, { prefix: 'lookups' })
+  await using lock = await own.shop.acquireLock('seat', PATIENTLY)
+  await using client = new MongoClient(server.url, { monitorCommands: true })
+  const stages: number[] = []
+  client.on('commandStarted', ({ command }) => command['pipeline'] && stages.push(command['pipeline'].length))
+  const table = new MongodbTable(client, 'lookups', tableEnv())
+  onTestFinished(() => table.close())
+  const { election, token } = fenceOf(lock)
+  const read = async (...bidFor: string[]) => {
+    const view = await table.sync({ names: bidFor, bidFor }, call)
+    return { markedToken: view?.rows[0]?.markedToken, stages: stages.splice(0) }
+  }
+
+  const unmarked = await read(election)
+  expect(unmarked).toEqual({ markedToken: null, stages: [expect.any(Number)] })
+  expect(await read('a', 'b', election)).toEqual(unmarked)
+
+  await using _ = await own.open(lock, 'a')
+  const marked = { markedToken: BigInt(token) }
+  expect(await read('a', 'b', election)).toMatchObject({ ...marked, stages: { length: 2 } })
+  expect(await read('a', 'b', election)).toMatchObject({ ...marked, stages: { length: 1 } })
+})
+
 it('deletes the mark of an aborted transaction at the next check of its session, or at its end', async () => {
   await using own = await replica(server.url, { prefix: 'aborted' })
   await using lock = await own.shop.acquireLock('seat', PATIENTLY)
