@@ -71,14 +71,12 @@ it('wakes the readers once when a connection that delivers notifications is lost
   expect([await isWoken(), await isWoken()]).toEqual([true, false])
 })
 
-it('opens no connection for the next statement of a request that `close` has aborted', async () => {
+it('opens no connection after it was closed', async () => {
   let open = 0
   const connect = async () => (open++, { close: async () => void open-- })
   const link = new Link({ clock: manualClock(), connectMs: 2000, open: connect })
-  const closed = new AbortController()
-  const ask = (): Promise<void> => link.run(closed.signal, () => Promise.resolve())
+  const ask = (): Promise<void> => link.run(new AbortController().signal, () => Promise.resolve())
   await ask()
-  closed.abort(new Error('closed'))
   await link.close()
   await expect(ask()).rejects.toThrow('closed')
   expect(open).toBe(0)

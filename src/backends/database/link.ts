@@ -1,4 +1,4 @@
-/** One connection to a database. It is opened when it is first needed, and again after it was lost. */
+/** One connection to a database. It is opened when it is first needed, and again after it was lost, until `close`. */
 import type { Clock } from '../../seams/clock.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { NoAnswer, answerWithin } from '../../waiting/within.ts'
@@ -25,6 +25,8 @@ export const POOL_HINT = 'perhaps all connections of the pool are in use, or dea
 /** How long `close` waits for a connection, because a server may be unresponsive and a pool may never provide one. */
 const CLOSE_MS = 1000
 
+const CLOSED = 'the backend was closed'
+
 /**
  * Destroys the socket of a `pg` or `mysql2` connection that has begun to close. Both wait for the server to close its
  * side, so an unresponsive server would keep this process alive.
@@ -40,6 +42,7 @@ export class Link<Open extends { close(): Promise<void> }> {
   readonly #options: LinkOptions<Open>
   #connection: Promise<Open> | undefined
   #attempt = new AbortController()
+  #isClosed = false
   /** Abandoned connections whose sockets are still open. */
   readonly #closing = new Set<Promise<unknown>>()
 
@@ -49,7 +52,8 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   /** Abandons the connection if `signal` aborts before there is an answer, or if `send` calls `abandon`. */
   async run<T>(signal: AbortSignal, send: (open: Open, abandon: () => void) => Promise<T>): Promise<T> {
-    // A request may have several statements. `close` aborts it, and the later ones must not open a new connection.
+    // A request may have several statements, and nobody would close a connection that a later one opened.
+    if (this.#isClosed) throw new Error(CLOSED)
     signal.throwIfAborted()
     const { clock } = this.#options
     const askedMs = clock.monotonicMs()
@@ -72,9 +76,10 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   async close(): Promise<void> {
     const connection = this.#connection
+    this.#isClosed = true
     this.#connection = undefined
     this.current = undefined
-    this.#attempt.abort(new Error('the backend was closed'))
+    this.#attempt.abort(new Error(CLOSED))
     // Waits until `#connect` has added an aborted attempt to `#closing`.
     await connection?.catch(() => undefined)
     if (connection !== undefined) this.#end(connection)

@@ -158,6 +158,7 @@ async function byUrl(
 ): Promise<Connection> {
   const options = mysqlOptions(url)
   const { createConnection } = await loadMysql()
+  signal.throwIfAborted()
   let socket: Socket | undefined
   // `mysql2` never destroys a socket, so with an unresponsive server it would keep this process alive.
   const stream = (request: StreamRequest): Socket => (socket = openSocket(request, isTlsOptional(url)))
