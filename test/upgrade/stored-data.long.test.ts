@@ -162,7 +162,7 @@ const fullLists: Story = async ({ expect, deployment, old }) => {
 }
 
 const spreadDismissals: Story = async ({ expect, deployment, release, old }) => {
-  await old.call('retireSpread', 'retired')
+  await old.call('retireSpread', 'retired', has(release.name, 'spreadNames'))
   const dismiss = () => deployment.mandate(release, 'spread', 'dismiss', 'retired')
   await expect.poll(dismiss, SLOWLY).toMatchObject({ code: 0 })
   return async (replica) =>
@@ -174,7 +174,8 @@ const spreadNames: Story = async ({ expect, deployment, old }) => {
   await old.call('retireSpread', 'stopped')
   return async () => {
     const dismiss = (name: string) => deployment.mandate(checkout, 'spread', 'dismiss', name)
-    expect(await dismiss('stopped')).toMatchObject({ code: 0 })
+    const known = await dismiss('stopped')
+    expect(known, known.stderr).toMatchObject({ code: 0 })
     expect(await dismiss('mistyped')).toMatchObject({ code: 1 })
   }
 }
