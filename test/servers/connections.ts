@@ -89,7 +89,7 @@ export function testConnections({ start, clients, takesServerName = false }: Sto
     })
 
     if (/^(a URL|the backend)$/.test(name))
-      it('leaves no connection open, at whichever point of its start it is closed', async (context) => {
+      it('leaves no connection open if it is closed at any point of its start', async (context) => {
         const network = await FaultProxy.to(address)
         context.onTestFinished(() => network.close())
         // The delay keeps the request in flight while the backend closes.

@@ -1,4 +1,4 @@
-/** One connection to a database. It is opened when it is first needed, and again after it was lost, until `close`. */
+/** One connection to a database. It is opened when it is first needed, and reopened if it is lost. */
 import type { Clock } from '../../seams/clock.ts'
 import { settledOrAborted } from '../../waiting/abort.ts'
 import { NoAnswer, answerWithin } from '../../waiting/within.ts'
@@ -52,7 +52,7 @@ export class Link<Open extends { close(): Promise<void> }> {
 
   /** Abandons the connection if `signal` aborts before there is an answer, or if `send` calls `abandon`. */
   async run<T>(signal: AbortSignal, send: (open: Open, abandon: () => void) => Promise<T>): Promise<T> {
-    // A request may have several statements, and nobody would close a connection that a later one opened.
+    // A request can outlive `close`. If it reconnected, that connection would keep the process alive.
     if (this.#isClosed) throw new Error(CLOSED)
     signal.throwIfAborted()
     const { clock } = this.#options
